@@ -480,7 +480,7 @@ public final class Partition {
             PartitionTier known = activeTier();
             if (known != null
                     && log != null
-                    && response instanceof LeaderResponse.OutOfRange outside) {
+                    && known.verify(log, response) instanceof LeaderResponse.OutOfRange outside) {
                 LogView before = log.view();
                 var _ =
                         known.restart(outside)

@@ -90,9 +90,7 @@ final class PartitionTier {
     void reconcile(PartitionLog log) throws IOException {
         TierImage tier = image();
         LogView view = log.view();
-        int ownEpoch = Upload.epochBefore(tier.endOffset(), view);
-        boolean contradicts =
-                tier.lastEpoch() >= 0 && ownEpoch >= 0 && ownEpoch != tier.lastEpoch();
+        boolean contradicts = contradicts(view);
         if (view.endOffset() >= tier.endOffset() && !contradicts) {
             return;
         }
@@ -104,6 +102,33 @@ final class PartitionTier {
         }
         LOG.warn("restarting the log of {}, which ended at {}: {}", id, view.endOffset(), why);
         log.truncateFullyAndStartAt(tier.endOffset(), ports.clock().nowMs());
+    }
+
+    private boolean contradicts(LogView view) {
+        TierImage tier = image();
+        int ownEpoch = Upload.epochBefore(tier.endOffset(), view);
+        return tier.lastEpoch() >= 0 && ownEpoch >= 0 && ownEpoch != tier.lastEpoch();
+    }
+
+    /**
+     * A leader cannot compare a follower's log that ends exactly where its own begins. If the tier
+     * does not confirm that log either, it counts as out of range: its producer state may come from
+     * records that were never committed, and its open transactions may never end.
+     */
+    LeaderResponse verify(PartitionLog log, LeaderResponse response) {
+        LogView view = log.view();
+        long endOffset = view.endOffset();
+        boolean isUnconfirmed =
+                response instanceof LeaderResponse.Records records
+                        && records.logStartOffset() == endOffset
+                        && view.logStartOffset() < endOffset
+                        && !image().isEmpty()
+                        && endOffset <= image().endOffset()
+                        && (endOffset < image().endOffset()
+                                || contradicts(view)
+                                || log.activeProducers().stream()
+                                        .anyMatch(each -> each.txnFirstOffset() >= 0));
+        return isUnconfirmed ? new LeaderResponse.OutOfRange(endOffset) : response;
     }
 
     /**

@@ -251,7 +251,7 @@ final class TierWork {
     private CompletableFuture<Boolean> awaitUpload(PartitionLog log, Term begun)
             throws IOException {
         if (uploadEndOffset(log) <= Upload.startOffset(tier.image(), log.view())
-                || !tiering.isChecked()) {
+                || !tiering.isChecked(partition.assigned().isr())) {
             return FINISHED;
         }
         String obstacle = tiering.uploadObstacle(partition.assigned().isr());

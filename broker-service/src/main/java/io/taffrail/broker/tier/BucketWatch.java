@@ -6,7 +6,6 @@ import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,8 +46,16 @@ final class BucketWatch {
     /** When each mark of the last listing was first seen. */
     private Map<String, Long> seenMs = Map.of();
 
-    /** The first sequence number that was seen of each unregistered process with a mark. */
-    private final Map<UUID, Long> firstSequences = new HashMap<>();
+    /**
+     * For each unregistered process, its newest mark in the first listing that showed it as such.
+     */
+    private Map<UUID, Long> firstSequences = Map.of();
+
+    /** The active brokers without a mark in the last listing. */
+    private Set<Integer> absent = Set.of();
+
+    /** Those that had none in the listing before it either, so they have not just started. */
+    private volatile Set<Integer> strangers = Set.of();
 
     private long sequence;
     private volatile Finding finding;
@@ -119,7 +127,7 @@ final class BucketWatch {
         MetadataImage image = ports.image().get();
         var seen = new HashMap<String, Long>();
         var brokers = new TreeSet<Integer>();
-        var processes = new HashSet<UUID>();
+        var sequences = new HashMap<UUID, Long>();
         var obsolete = new ArrayList<String>();
         boolean isAlone = isCurrent && own.isRegistered(image) && names.contains(own.toString());
         String rival = null;
@@ -131,7 +139,7 @@ final class BucketWatch {
             long firstMs = seenMs.getOrDefault(name, ports.stopwatchMs());
             seen.put(name, firstMs);
             brokers.add(mark.nodeId());
-            processes.add(mark.incarnationId());
+
             if (mark.incarnationId().equals(own.incarnationId())) {
                 if (!name.equals(own.toString())) {
                     obsolete.add(name);
@@ -141,6 +149,12 @@ final class BucketWatch {
             boolean isRegistered = mark.isRegistered(image);
             boolean isStale = begunMs - firstMs > STALE_INTERVALS * mark.intervalMs();
             isAlone &= isRegistered;
+            Long firstSequence = firstSequences.get(mark.incarnationId());
+            if (firstSequence != null) {
+                sequences.put(mark.incarnationId(), firstSequence);
+            } else if (isCurrent && !isRegistered) {
+                sequences.merge(mark.incarnationId(), mark.sequence(), Math::max);
+            }
             if (isCurrent && isStale && (isRegistered || mark.sharesHistory(image))) {
                 obsolete.add(name);
             } else if (isCurrent
@@ -150,7 +164,10 @@ final class BucketWatch {
             }
         }
         seenMs = seen;
-        firstSequences.keySet().retainAll(processes);
+        firstSequences = sequences;
+        Set<Integer> absentNow = activeBrokersExcept(brokers);
+        strangers = absentNow.stream().filter(absent::contains).collect(Collectors.toSet());
+        absent = absentNow;
         rival = isCurrent ? rival : finding.rival;
         if (rival != null && finding.rival == null) {
             LOG.error("{}", rival);
@@ -170,8 +187,15 @@ final class BucketWatch {
      */
     private boolean isRenewed(BrokerMark mark) {
         return mark.sequence()
-                > firstSequences.computeIfAbsent(mark.incarnationId(), _ -> mark.sequence())
+                > firstSequences.getOrDefault(mark.incarnationId(), mark.sequence())
                         + STALE_INTERVALS;
+    }
+
+    private Set<Integer> activeBrokersExcept(Set<Integer> marked) {
+        return ports.image().get().brokers().stream()
+                .map(NodeImage::id)
+                .filter(id -> !marked.contains(id))
+                .collect(Collectors.toSet());
     }
 
     private String rival(String mark) {
@@ -189,14 +213,37 @@ final class BucketWatch {
             LOG.info("the object store is available again");
         }
         finding = new Finding(last.brokers, last.mayDeleteUntilMs, why, last.rival);
-        boolean isComplete =
-                why == null
-                        && last.brokers != null
-                        && ports.image().get().brokers().stream()
-                                .map(NodeImage::id)
-                                .allMatch(last.brokers::contains);
-        loop.schedule(isComplete ? intervalMs : Math.min(intervalMs, RETRY_MS), this::round);
+        awaitRound(intervalMs);
         afterRound.run();
+    }
+
+    /**
+     * The next round starts early after a failure, or if a broker has no mark: uploads wait for it.
+     */
+    private void awaitRound(long remainingMs) {
+        long stepMs = Math.min(remainingMs, RETRY_MS);
+        loop.schedule(
+                stepMs,
+                () -> {
+                    Finding last = finding;
+                    if (stepMs < remainingMs
+                            && last.failure == null
+                            && last.brokers != null
+                            && activeBrokersExcept(last.brokers).isEmpty()) {
+                        awaitRound(remainingMs - stepMs);
+                    } else {
+                        round();
+                    }
+                });
+    }
+
+    /**
+     * Whether it is known if the broker uses this store. One that has just started may not have a
+     * mark.
+     */
+    boolean hasChecked(int brokerId) {
+        Set<Integer> marked = finding.brokers;
+        return marked != null && (marked.contains(brokerId) || strangers.contains(brokerId));
     }
 
     /** The brokers that are known to use this store; null until the first listing. */

@@ -71,7 +71,7 @@ public record RemoteLog(RemotePartition partition, TierImage tier) {
      * @param localStartOffset where the local log begins, for the error message
      */
     Block blockAt(long offset, long localStartOffset) throws IOException {
-        List<Extent> blocks = blocksFrom(offset);
+        List<Extent> blocks = locate(offset);
         if (blocks.isEmpty() || blocks.getFirst().startOffset() > offset) {
             long next = blocks.isEmpty() ? localStartOffset : blocks.getFirst().startOffset();
             throw partition.tiering.downloads.reported(
@@ -87,6 +87,31 @@ public record RemoteLog(RemotePartition partition, TierImage tier) {
                             true));
         }
         return partition.readAhead(blocks);
+    }
+
+    /**
+     * Like {@link #blocksFrom}, but it continues from the last entry that was found. With many
+     * readers, an index can be evicted before the page or block that it lists has arrived.
+     */
+    private List<Extent> locate(long offset) throws IOException {
+        try {
+            return descend(extents(), offset);
+        } catch (NotLoadedException e) {
+            Extent known = partition.located(tier.index(), offset);
+            if (known == null) {
+                throw e;
+            }
+            return descend(List.of(known), offset);
+        }
+    }
+
+    private List<Extent> descend(List<Extent> extents, long offset) throws IOException {
+        List<Extent> rest = Extent.from(extents, offset);
+        if (rest.isEmpty()) {
+            return rest;
+        }
+        partition.onLocated(tier.index(), rest.getFirst());
+        return rest.getFirst().isPage() ? descend(blocksOf(rest.getFirst()), offset) : rest;
     }
 
     /** The first record before the end offset with at least that timestamp, or null. */

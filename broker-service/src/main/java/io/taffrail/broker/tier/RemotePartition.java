@@ -5,11 +5,14 @@ import io.taffrail.kernel.metadata.TierImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A partition's folder in the object store, and its read-ahead. Thread-safe. */
 public final class RemotePartition {
@@ -28,6 +31,13 @@ public final class RemotePartition {
 
     /** When each recent block was first read, by its end offset. */
     private final LinkedHashMap<Long, Long> firstReadNs = new LinkedHashMap<>();
+
+    /**
+     * The pages and blocks that readers needed last, oldest first, and the index that lists them.
+     */
+    private final LinkedHashSet<Extent> located = new LinkedHashSet<>();
+
+    private TierImage.Index locatedIn = TierImage.NONE.index();
 
     /**
      * @param name for messages
@@ -89,6 +99,28 @@ public final class RemotePartition {
                 // Stops when memory is short.
             }
         }
+    }
+
+    synchronized void onLocated(TierImage.Index in, Extent extent) {
+        if (!in.equals(locatedIn)) {
+            located.clear();
+            locatedIn = in;
+        }
+        located.addLast(extent);
+        if (located.size() > READERS_MAX) {
+            located.removeFirst();
+        }
+    }
+
+    /** The block that is known to contain the offset, or else the page, or null. */
+    synchronized @Nullable Extent located(TierImage.Index in, long offset) {
+        return located.stream()
+                .filter(each ->
+                        in.equals(locatedIn)
+                                && each.startOffset() <= offset
+                                && offset < each.endOffset())
+                .min(Comparator.comparing(Extent::isPage))
+                .orElse(null);
     }
 
     private synchronized void onRead(Extent block) {

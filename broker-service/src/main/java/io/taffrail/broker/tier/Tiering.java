@@ -84,9 +84,9 @@ public final class Tiering {
         return uploads;
     }
 
-    /** Whether the store has been tried since startup. */
-    public boolean isChecked() {
-        return !hasStore() || watch.brokers() != null || watch.failure() != null;
+    /** Whether {@link #uploadObstacle} is known for these brokers. */
+    public boolean isChecked(List<Integer> isr) {
+        return !hasStore() || watch.failure() != null || isr.stream().allMatch(watch::hasChecked);
     }
 
     /**
@@ -95,7 +95,7 @@ public final class Tiering {
      */
     public @Nullable String uploadObstacle(List<Integer> isr) {
         Set<Integer> users = watch.brokers();
-        if (users == null) {
+        if (users == null || (watch.failure() != null && !users.containsAll(isr))) {
             return hasStore()
                     ? Objects.requireNonNullElse(
                             watch.failure(), "the object store has not responded yet")

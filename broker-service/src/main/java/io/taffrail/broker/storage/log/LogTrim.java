@@ -150,13 +150,20 @@ final class LogTrim {
                 bound == Math.min(expiredUpToOffset, state.logStartOffset())
                         ? 0
                         : expiredUpToOffset;
-        int before = state.segments.size();
-        while (state.segments.size() > 1 && state.segments.get(1).baseOffset() <= bound) {
+        int count = 0;
+        while (count + 1 < state.segments.size()
+                && state.segments.get(count + 1).baseOffset() <= bound) {
+            count++;
+        }
+        if (count > 0 && state.config().tier() != null) {
+            StartSnapshot.makeDurable(state, count);
+        }
+        for (int i = 0; i < count; i++) {
             Segment oldest = state.segments.removeFirst();
             state.unsyncedSealed.remove(oldest);
             retired.add(oldest, state.config().fileDeleteDelayMs(), expiredMs);
         }
-        if (state.segments.size() < before) {
+        if (count > 0) {
             state.markDirectoryDirty();
             retired.deleteDue(expiredMs);
             long firstOffset = state.segments.getFirst().baseOffset();

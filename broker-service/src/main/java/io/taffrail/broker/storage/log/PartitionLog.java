@@ -444,8 +444,14 @@ public final class PartitionLog {
         }
         state.active().seal();
         state.unsyncedSealed.add(state.active());
-        state.deleteSnapshotsOutside(state.logStartOffset(), state.endOffset());
-        state.writeSnapshot();
+        // A tiered log cannot rebuild the snapshot at its first segment.
+        boolean isTiered = state.config().tier() != null;
+        long firstOffset = state.segments.getFirst().baseOffset();
+        state.deleteSnapshotsOutside(
+                isTiered ? firstOffset : state.logStartOffset(), state.endOffset());
+        if (!isTiered || firstOffset < state.endOffset()) {
+            state.writeSnapshot();
+        }
         state.markDirectoryDirty();
         state.touch();
         SyncTask task = sync.begin();
