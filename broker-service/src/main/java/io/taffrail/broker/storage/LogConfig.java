@@ -100,6 +100,17 @@ public record LogConfig(
         return isRestoring || isMirrored;
     }
 
+    /**
+     * The size at which a segment closes. A tiered log removes only whole segments, so one that is
+     * larger than the local limit would stay on disk after a burst or an outage of the store.
+     */
+    public long rollBytes() {
+        // The minimum limits the number of files during a long outage.
+        return tier == null || tier.isPaused() || retentionBytes < 0
+                ? segmentBytes
+                : Math.min(segmentBytes, Math.max(retentionBytes, 16 << 20));
+    }
+
     /** Whether {@code retention.ms} and {@code retention.bytes} apply at that time. */
     public boolean appliesRetention(long nowMs) {
         return isDeleted && !isCopy() && nowMs >= retentionPausedUntilMs;

@@ -272,7 +272,7 @@ final class Appender {
             return false;
         }
         long relativeOffsetMax = Integer.MAX_VALUE - 1_000_000L;
-        return size + batchBytes > state.config().segmentBytes()
+        return size + batchBytes > state.config().rollBytes()
                 || nextOffset - active.baseOffset() > relativeOffsetMax
                 || active.isIndexFull(state.config().indexBytes())
                 || isOld(active.firstTimestamp(), batchTimestamp, nowMs - usedSinceMs);
