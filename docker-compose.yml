@@ -52,6 +52,15 @@ x-broker-settings: &broker-settings
   <<: *cluster
   TAFFRAIL_BROKER_CONTROLLERS: &controllers controller-1:9093,controller-2:9093,controller-3:9093
   TAFFRAIL_BROKER_FURTHERLISTENERS: HOST://0.0.0.0:19092
+  # The bucket of tiered topics (docs/guides/tiered-storage.md).
+  TAFFRAIL_STORAGE_URL: ${TAFFRAIL_STORAGE_URL:-}
+  TAFFRAIL_STORAGE_S3ENDPOINT: ${TAFFRAIL_STORAGE_S3ENDPOINT:-}
+  TAFFRAIL_STORAGE_S3REGION: ${TAFFRAIL_STORAGE_S3REGION:-}
+  TAFFRAIL_STORAGE_S3CREDENTIALS: ${TAFFRAIL_STORAGE_S3CREDENTIALS:-environment}
+  TAFFRAIL_STORAGE_S3ADDRESSING: ${TAFFRAIL_STORAGE_S3ADDRESSING:-}
+  # Not the backup's variables: changing those would restart all brokers at once.
+  AWS_ACCESS_KEY_ID: ${STORAGE_ACCESS_KEY_ID:-}
+  AWS_SECRET_ACCESS_KEY: ${STORAGE_SECRET_ACCESS_KEY:-}
 
 x-gateway-settings: &gateway-settings
   <<: *cluster

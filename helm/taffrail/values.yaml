@@ -101,6 +101,25 @@ connect:
   podAnnotations: {}
   env: []
 
+# The brokers' object store for tiered topics (docs/guides/tiered-storage.md).
+tieredStorage:
+  # s3://BUCKET/PREFIX, or file:///tiers with a volume.
+  url: ""
+  # The settings taffrail.storage.s3-*. An empty value selects the default.
+  endpoint: ""
+  region: ""
+  addressing: ""
+  # environment, which reads the secret; or web_identity, container or instance.
+  credentials: ""
+  # A secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  secretName: ""
+  # An existing service account that only the brokers use, for web_identity or container.
+  serviceAccountName: ""
+  # A secret whose key ca.crt is the private CA of the endpoint.
+  caSecretName: ""
+  # A Kubernetes volume that all brokers share at /tiers, such as {persistentVolumeClaim: {claimName: tiers}}.
+  volume: {}
+
 # A CronJob that runs `taffrail backup create` (docs/guides/backup.md).
 backup:
   enabled: false

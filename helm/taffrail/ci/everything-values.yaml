@@ -21,6 +21,11 @@ connect:
   settings: {offset.flush.interval.ms: "5000"}
   plugins: {persistentVolumeClaim: {claimName: plugins}}
   secrets: [database]
+tieredStorage:
+  url: s3://records/tiers
+  endpoint: https://s3.example.org
+  secretName: storage
+  caSecretName: storage-ca
 antiAffinity: hard
 external:
   enabled: true

@@ -36,4 +36,9 @@ subjects:
   - kind: ServiceAccount
     name: {{ include "taffrail.serviceAccount" . | quote }}
     namespace: {{ .Release.Namespace }}
+{{- with (default dict .Values.tieredStorage).serviceAccountName }}
+  - kind: ServiceAccount
+    name: {{ . | quote }}
+    namespace: {{ $.Release.Namespace }}
+{{- end }}
 {{- end }}

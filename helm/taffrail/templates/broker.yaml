@@ -1,4 +1,5 @@
 {{- $name := include "taffrail.name" . }}
+{{- $tiers := default dict .Values.tieredStorage }}
 # Each broker's own address.
 apiVersion: v1
 kind: Service
@@ -61,6 +62,10 @@ spec:
             - {name: external, containerPort: 19092}
 {{- end }}
           env: {{- include "taffrail.brokerEnv" . | include "taffrail.uniqueEnv" | nindent 12 }}
+{{- with $tiers.secretName }}
+          envFrom:
+            - secretRef: {name: {{ . | quote }}}
+{{- end }}
 {{- include "taffrail.probes" (ternary "HTTPS" "HTTP" .Values.security.enabled) | nindent 10 }}
           resources: {{- toYaml .Values.broker.resources | nindent 12 }}
           securityContext: {{- include "taffrail.containerSecurity" . | nindent 12 }}
@@ -74,6 +79,12 @@ spec:
 {{- if .Values.rack.enabled }}
             - {name: rack, mountPath: /run/taffrail, readOnly: true}
 {{- end }}
+{{- if $tiers.caSecretName }}
+            - {name: storage-ca, mountPath: /etc/taffrail/storage, readOnly: true}
+{{- end }}
+{{- if $tiers.volume }}
+            - {name: tiers, mountPath: /tiers}
+{{- end }}
       volumes:
         - name: tmp
           emptyDir: {}
@@ -83,6 +94,16 @@ spec:
 {{- include "taffrail.securityVolumes" . | nindent 8 }}
 {{- if .Values.rack.enabled }}
 {{- include "taffrail.rackVolumes" . | nindent 8 }}
+{{- end }}
+{{- with $tiers.caSecretName }}
+        - name: storage-ca
+          secret:
+            secretName: {{ . | quote }}
+            items: [{key: ca.crt, path: ca.crt}]
+{{- end }}
+{{- with $tiers.volume }}
+        - name: tiers
+{{- toYaml . | nindent 10 }}
 {{- end }}
   volumeClaimTemplates: {{- include "taffrail.claim" (list . "broker" .Values.broker.storage) | nindent 4 }}
 
@@ -108,9 +129,26 @@ spec:
 - name: TAFFRAIL_BROKER_FURTHERADVERTISED
   value: {{ printf "EXTERNAL://%s" .Values.external.advertised.broker | quote }}
 {{- end }}
+{{ include "taffrail.storageEnv" (default dict .Values.tieredStorage) }}
 {{ include "taffrail.securityEnv" . }}
 {{- if .Values.security.enabled }}
 {{ include "taffrail.httpTlsEnv" (list . "broker") }}
 {{- end }}
 {{ include "taffrail.env" (list . .Values.broker) }}
+{{- end }}
+
+{{- define "taffrail.storageEnv" }}
+{{- $url := default "" .url }}
+{{- if and (hasPrefix "file:" $url) (not .volume) }}
+{{- fail "tieredStorage.volume is empty: a file URL needs a volume that all brokers share" }}
+{{- end }}
+{{- if and (hasPrefix "s3:" $url) (not .secretName) (not .credentials) }}
+{{- fail "tieredStorage.secretName is empty: specify a secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or set tieredStorage.credentials" }}
+{{- end }}
+{{- range $name, $value := dict "URL" .url "S3ENDPOINT" .endpoint "S3REGION" .region "S3ADDRESSING" .addressing "S3CREDENTIALS" .credentials "S3CAFILE" (and .caSecretName "/etc/taffrail/storage/ca.crt") }}
+{{- if $value }}
+- name: TAFFRAIL_STORAGE_{{ $name }}
+  value: {{ $value | quote }}
+{{- end }}
+{{- end }}
 {{- end }}

@@ -80,6 +80,22 @@ class ComposeFileTest {
     }
 
     @Test
+    void amongTheNodesOnlyBrokersReceiveTheStoreAndItsKeys() {
+        nodes("broker")
+                .forEach(name -> {
+                    Map<?, ?> environment = (Map<?, ?>) services.get(name).get("environment");
+                    assertThat(environment.get("TAFFRAIL_STORAGE_URL"))
+                            .isEqualTo("${TAFFRAIL_STORAGE_URL:-}");
+                    assertThat(environment.get("AWS_SECRET_ACCESS_KEY"))
+                            .isEqualTo("${STORAGE_SECRET_ACCESS_KEY:-}");
+                });
+        Stream.concat(nodes("controller"), nodes("gateway"))
+                .forEach(name ->
+                        assertThat(services.get(name).get("environment").toString())
+                                .doesNotContain("AWS_", "STORAGE"));
+    }
+
+    @Test
     void everyStatefulServiceHasAVolumeWithItsName() {
         Stream.concat(nodes("controller"), nodes("broker"))
                 .forEach(name -> {
