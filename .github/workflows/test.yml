@@ -28,15 +28,13 @@ jobs:
           path: /var/cache/maven
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
-      - if: github.event_name != 'schedule'
-        run: ./test --full
-      # ./test --swarm installs Helm and the Kubernetes API server with it.
-      - if: github.event_name == 'schedule'
-        run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates curl bzip2
-      - if: github.event_name == 'schedule'
-        uses: mamba-org/setup-micromamba@v2
+      # ./test installs SeaweedFS, Helm and the Kubernetes API server with micromamba.
+      - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates curl bzip2
+      - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      - if: github.event_name != 'schedule'
+        run: ./test --full
       - if: github.event_name == 'schedule'
         run: ./test --swarm
       - if: failure()

@@ -119,7 +119,7 @@ check_test_programs() {
     if [ "$(uname -m)" = x86_64 ]; then has qemu-x86_64 || lacks QEMU qemu-user qemu-user qemu-x86_64 -; fi
   fi
   if [ "$mode" = swarm ] && [ "$(uname -s)" = Linux ]; then check_kubernetes_programs; fi
-  if [ "$mode" = swarm ]; then check_seaweedfs; fi
+  if selects system-tests; then check_seaweedfs; fi
   # Only root can install the Debian package and start a container engine. Other users skip these tests, and the summary says so.
   [ "$package_manager" = apt-get ] || return 0
   if selects system-tests; then has faketime || lacks faketime faketime - - -; fi

@@ -1,5 +1,6 @@
 package io.taffrail.systemtest.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.systemtest.FreePorts;
@@ -10,14 +11,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** A SeaweedFS process on loopback, with one bucket and static credentials. */
-final class Seaweed implements AutoCloseable {
+public final class Seaweed implements AutoCloseable {
 
-    static final String ACCESS_KEY = "backup-test";
-    static final String SECRET_KEY = "not-a-real-secret";
+    public static final String ACCESS_KEY = "backup-test";
+    public static final String SECRET_KEY = "not-a-real-secret";
 
     private static final String IDENTITIES =
             """
@@ -25,10 +27,11 @@ final class Seaweed implements AutoCloseable {
             """
                     .formatted(ACCESS_KEY, SECRET_KEY);
 
-    private final Process process;
+    private final ProcessBuilder builder;
+    private Process process;
     private final int port = FreePorts.next();
 
-    Seaweed(Path directory) throws IOException {
+    public Seaweed(Path directory) throws IOException {
         Assumptions.assumeTrue(
                 Program.shell("command -v weed").exitCode() == 0,
                 "Missing program weed (SeaweedFS)");
@@ -62,35 +65,61 @@ final class Seaweed implements AutoCloseable {
                         "filer.port",
                         "filer.port.grpc")
                 .forEach(name -> command.add("-" + name + "=" + FreePorts.next()));
-        process =
+        builder =
                 new ProcessBuilder(command)
                         .directory(directory.toFile())
                         .redirectErrorStream(true)
-                        .redirectOutput(directory.resolve("log").toFile())
-                        .start();
-        await().atMost(Duration.ofMinutes(1))
-                .until(() ->
-                        Program.run(
-                                                "curl",
-                                                "-sf",
-                                                "-X",
-                                                "PUT",
-                                                "--aws-sigv4",
-                                                "aws:amz:us-east-1:s3",
-                                                "-H",
-                                                "x-amz-content-sha256: UNSIGNED-PAYLOAD",
-                                                "-u",
-                                                ACCESS_KEY + ":" + SECRET_KEY,
-                                                endpoint() + "/bucket")
-                                        .exitCode()
-                                == 0);
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(
+                                        directory.resolve("log").toFile()));
+        start("-X", "PUT", endpoint() + "/bucket");
     }
 
-    String endpoint() {
+    /** Starts the closed server again, with its data and its ports. */
+    public void restart() throws IOException {
+        start(endpoint() + "/bucket");
+    }
+
+    private void start(String... firstRequest) throws IOException {
+        process = builder.start();
+        try {
+            await().atMost(Duration.ofMinutes(1)).until(() -> curl(firstRequest).exitCode() == 0);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** The first 1,000 keys in the bucket. */
+    public List<String> keys() {
+        Program listing = curl(endpoint() + "/bucket?list-type=2");
+        assertThat(listing.exitCode()).as(listing.output()).isZero();
+        return Pattern.compile("<Key>([^<]*)")
+                .matcher(listing.output())
+                .results()
+                .map(key -> key.group(1))
+                .toList();
+    }
+
+    private static Program curl(String... request) {
+        Stream<String> signed =
+                Stream.of(
+                        "curl",
+                        "-sf",
+                        "--aws-sigv4",
+                        "aws:amz:us-east-1:s3",
+                        "-H",
+                        "x-amz-content-sha256: UNSIGNED-PAYLOAD",
+                        "-u",
+                        ACCESS_KEY + ":" + SECRET_KEY);
+        return Program.run(Stream.concat(signed, Stream.of(request)).toArray(String[]::new));
+    }
+
+    public String endpoint() {
         return "http://127.0.0.1:" + port;
     }
 
-    /** A graceful stop takes half a minute. */
+    /** Kills the process, because a graceful stop takes half a minute. */
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
