@@ -26,6 +26,7 @@ import io.taffrail.cli.registry.SchemaCommand;
 import io.taffrail.cli.secure.SecureCommand;
 import io.taffrail.cli.sql.ProcessMemory;
 import io.taffrail.plan.PlanException;
+import io.taffrail.store.StoreException;
 import io.taffrail.text.TextException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -226,6 +227,7 @@ public final class Taffrail {
                 innermost instanceof KafkaException
                         || innermost instanceof CommandFailure
                         || innermost instanceof BackupException
+                        || innermost instanceof StoreException
                         || innermost instanceof TextException
                         || innermost instanceof PlanException;
         return isExpected ? message : name + ": " + message;

@@ -22,8 +22,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param s3Credentials the source of credentials: {@code environment} ({@code AWS_ACCESS_KEY_ID}
  *     and {@code AWS_SECRET_ACCESS_KEY}), {@code profile}, {@code web_identity}, {@code container}
  *     or {@code instance}
- * @param s3Addressing whether the bucket is part of the {@code path} or of the host name ({@code
- *     virtual}); defaults to {@code path} with an endpoint, and otherwise to {@code virtual}
+ * @param s3Addressing {@code path} or {@code virtual}, which makes the bucket part of the host
+ *     name; defaults to {@code path} with an endpoint, and otherwise to {@code virtual}
  * @param s3CaFile the PEM file of a private CA, which is trusted for this store only; defaults to
  *     {@code AWS_CA_BUNDLE}
  */

@@ -106,8 +106,17 @@ public final class ClusterCommand {
                             defaultValue = "19090",
                             description =
                                     "The start of the port range for internal listeners (default: ${DEFAULT-VALUE}).")
-                    int portBase)
+                    int portBase,
+            @Option(
+                            names = "--set",
+                            paramLabel = "NAME=VALUE",
+                            description =
+                                    "A taffrail.storage.* setting. The cluster keeps it, and each broker reads it when it next starts.")
+                    @Nullable Map<String, String> storage)
             throws IOException, InterruptedException {
+        if (storage != null) {
+            StorageFile.update(in.directory, storage, System.getenv());
+        }
         var wanted =
                 new LocalClusterLayout(
                         controllers, brokers, gateways, kafkaPort, httpPort, portBase);

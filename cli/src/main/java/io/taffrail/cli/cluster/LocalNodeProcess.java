@@ -37,6 +37,7 @@ final class LocalNodeProcess {
             "command -v setsid >/dev/null && exec setsid \"$@\"; trap '' HUP INT; exec \"$@\"";
 
     private final LocalClusterLayout.Node node;
+    private final Path clusterDirectory;
     private final Path nodeDirectory;
     private final String javaOptions;
 
@@ -46,6 +47,7 @@ final class LocalNodeProcess {
     LocalNodeProcess(LocalClusterLayout.Node node, Path directory, String javaOptions) {
         this.node = node;
         this.javaOptions = javaOptions;
+        this.clusterDirectory = directory;
         this.nodeDirectory = directory.resolve(node.name()).toAbsolutePath().normalize();
     }
 
@@ -69,6 +71,9 @@ final class LocalNodeProcess {
         Path settings = nodeDirectory.resolve("node.properties");
         var properties = new Properties();
         properties.putAll(node.settings());
+        if (node.role() == LocalClusterLayout.Role.BROKER) {
+            properties.putAll(StorageFile.read(clusterDirectory));
+        }
         try (var out = Files.newBufferedWriter(settings)) {
             properties.store(out, "written by taffrail cluster");
         }

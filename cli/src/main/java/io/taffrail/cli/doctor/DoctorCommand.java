@@ -11,13 +11,19 @@ import io.taffrail.backup.run.Run;
 import io.taffrail.cli.backup.TargetOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.StorageSettings;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.doctor.StepResult.Outcome;
 import io.taffrail.store.ObjectStore;
+import io.taffrail.store.StoreException;
+import io.taffrail.store.StoreLocation;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.requests.MetadataResponse;
@@ -37,7 +43,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 public final class DoctorCommand implements Callable<Integer> {
 
-    private static final long BACKUP_TIMEOUT_MS = 5_000;
+    private static final long STORE_TIMEOUT_MS = 5_000;
 
     @Mixin private TargetCluster cluster = new TargetCluster();
     private final GatewayClient gateway = cluster.gateway();
@@ -56,10 +62,18 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Mixin private TargetOptions backupOptions = new TargetOptions();
 
+    @Option(
+            names = "--set",
+            paramLabel = "NAME=VALUE",
+            description =
+                    "A taffrail.storage.* setting of the brokers, to check their object store (default: its variable, such as $TAFFRAIL_STORAGE_URL).")
+    private Map<String, String> storage = new LinkedHashMap<>();
+
     private final List<StepResult> findings = new ArrayList<>();
 
     @Override
     public Integer call() throws InterruptedException {
+        var storageSettings = new StorageSettings(storage, System.getenv());
         for (String each : cluster.brokers().split(",")) {
             examine(new ConnectionSteps(Address.parse(each.strip()), gateway));
         }
@@ -80,14 +94,41 @@ public final class DoctorCommand implements Callable<Integer> {
                 report(RoundTripCheck.run(admin, cluster.properties()));
             }
         }
+        checkStorage(storageSettings).ifPresent(this::report);
         if (backupTarget != null) {
             report(checkBackup(backupTarget));
         }
         return findings.stream().anyMatch(each -> each.outcome() == Outcome.WRONG) ? 1 : 0;
     }
 
+    /** Empty if no store is configured. */
+    private static Optional<StepResult> checkStorage(StorageSettings settings) {
+        try {
+            StoreLocation location = settings.location();
+            if (location == null) {
+                return Optional.empty();
+            }
+            try (ObjectStore store = location.open()) {
+                new Repository(store, Run.inRealTime(Limits.of(1, STORE_TIMEOUT_MS, 0)))
+                        .checkAccess();
+                return Optional.of(
+                        StepResult.ok(
+                                "storage",
+                                "objects in "
+                                        + store.url()
+                                        + " can be written, read, listed and deleted"));
+            }
+        } catch (StoreException | BackupException e) {
+            return Optional.of(
+                    StepResult.failed(
+                            "storage",
+                            String.valueOf(e.getMessage()),
+                            "See docs/guides/tiered-storage.md."));
+        }
+    }
+
     private StepResult checkBackup(String target) {
-        Run run = Run.inRealTime(Limits.of(1, BACKUP_TIMEOUT_MS, 0));
+        Run run = Run.inRealTime(Limits.of(1, STORE_TIMEOUT_MS, 0));
         try (ObjectStore store = backupOptions.open(target);
                 Connections connections = new SocketConnections(cluster.properties())) {
             var repository = new Repository(store, run);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the client sends to a compatible server. S3BackupTest uses a real one. */
+/** What the client sends to a compatible server. System tests use a real one. */
 class S3StoreTest {
 
     private final List<Headers> requests = new CopyOnWriteArrayList<>();
@@ -171,5 +171,90 @@ class S3StoreTest {
                 .hasNoCause();
         assertThatThrownBy(() -> open("s3://key:se/cret@bucket", Purpose.BACKUP))
                 .hasMessageNotContaining("cret@");
+    }
+
+    @Test
+    void aRangeIsRequestedAndCanEndAfterTheObject() throws IOException {
+        server.createContext(
+                "/bucket/prefix/range",
+                exchange -> {
+                    try (exchange) {
+                        requests.add(exchange.getRequestHeaders());
+                        exchange.getResponseHeaders().add("Content-Range", "bytes 4-5/6");
+                        exchange.sendResponseHeaders(206, 2);
+                        exchange.getResponseBody().write("ef".getBytes(StandardCharsets.UTF_8));
+                    }
+                });
+        respond("/bucket/prefix/short", _ -> "<Error><Code>InvalidRange</Code></Error>", 416);
+
+        assertThat(store.get("range", 4, 10)).asString().isEqualTo("ef");
+        assertThat(requests.getFirst().getFirst("Range")).isEqualTo("bytes=4-13");
+        assertThat(store.get("short", 4, 10)).isEmpty();
+        assertThat(store.get("missing", 4, 10)).isNull();
+        assertThat(store.get("put")).isEmpty();
+    }
+
+    @Test
+    void aServerThatIgnoresTheRangeStillGivesTheRightBytes() throws IOException {
+        respond("/bucket/prefix/whole", _ -> "abcdef", 200);
+
+        assertThat(store.get("whole", 2, 3)).asString().isEqualTo("cde");
+        assertThat(store.get("whole", 9, 3)).isEmpty();
+        assertThat(store.get("whole", 0, 0)).isEmpty();
+    }
+
+    @Test
+    void aBrokenDownloadIsNotAShortObject() {
+        server.createContext(
+                "/bucket/prefix/cut",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, 6);
+                    exchange.getResponseBody().write(new byte[3]);
+                    exchange.getResponseBody().flush();
+                    // The server closes the connection after an exception.
+                    throw new IOException("broken");
+                });
+
+        assertThatThrownBy(() -> store.get("cut", 0, 6)).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void aFolderListingSkipsPagesWithoutANewName() throws IOException {
+        String more =
+                "<IsTruncated>true</IsTruncated><NextContinuationToken>%s</NextContinuationToken>";
+        String folder = "<CommonPrefixes><Prefix>prefix/data/%s</Prefix></CommonPrefixes>";
+        List<String> queries = new CopyOnWriteArrayList<>();
+        server.removeContext("/bucket");
+        respond(
+                "/bucket",
+                query -> {
+                    queries.add(query);
+                    if (query.contains("token=third")) {
+                        return page("d", folder.formatted("c/") + more.formatted("fourth"));
+                    }
+                    return "<ListBucketResult>%s</ListBucketResult>"
+                            .formatted(
+                                    query.contains("token=second")
+                                            ? more.formatted("third")
+                                            : folder.formatted("b/") + more.formatted("second"));
+                },
+                200);
+
+        assertThat(store.listFolder("data/", "b/"))
+                .isEqualTo(new RandomAccessStore.Page(List.of("c/", "d"), true));
+        assertThat(queries)
+                .hasSize(3)
+                .first()
+                .asString()
+                .contains("delimiter=/", "prefix=prefix/data/", "start-after=prefix/data/b/");
+    }
+
+    @Test
+    void theObjectThatAConsoleCreatesForAFolderIsNotListed() throws IOException {
+        server.removeContext("/bucket");
+        respond("/bucket", _ -> page("", "<IsTruncated>false</IsTruncated>"), 200);
+
+        assertThat(store.listFolder("data/", ""))
+                .isEqualTo(new RandomAccessStore.Page(List.of(), false));
     }
 }

@@ -42,6 +42,12 @@ public final class ServiceStart {
                     "logging.level.org.apache.ratis.util.LifeCycle", "off",
                     "logging.level.org.apache.ratis.server.storage.RaftStorageDirectory", "off");
 
+    /** With a root level of debug, these loggers would print the credentials of each request. */
+    private static final Map<String, Object> HIDDEN =
+            Map.of(
+                    "logging.level.org.apache.hc.client5.http", "warn",
+                    "logging.level.software.amazon.awssdk", "warn");
+
     /** The name suffixes of the Tomcat threads without which no request is accepted. */
     private static final List<String> ESSENTIAL_TOMCAT_THREADS = List.of("-Acceptor", "-Poller");
 
@@ -192,6 +198,9 @@ public final class ServiceStart {
             event.getEnvironment()
                     .getPropertySources()
                     .addLast(new MapPropertySource("quietFailures", QUIET));
+            event.getEnvironment()
+                    .getPropertySources()
+                    .addLast(new MapPropertySource("hiddenCredentials", HIDDEN));
         }
 
         @Override
