@@ -90,7 +90,7 @@ final class PartitionTier {
     void reconcile(PartitionLog log) throws IOException {
         TierImage tier = image();
         LogView view = log.view();
-        boolean contradicts = contradicts(view);
+        boolean contradicts = contradicts(view, tier);
         if (view.endOffset() >= tier.endOffset() && !contradicts) {
             return;
         }
@@ -104,8 +104,7 @@ final class PartitionTier {
         log.truncateFullyAndStartAt(tier.endOffset(), ports.clock().nowMs());
     }
 
-    private boolean contradicts(LogView view) {
-        TierImage tier = image();
+    private static boolean contradicts(LogView view, TierImage tier) {
         int ownEpoch = Upload.epochBefore(tier.endOffset(), view);
         return tier.lastEpoch() >= 0 && ownEpoch >= 0 && ownEpoch != tier.lastEpoch();
     }
@@ -116,19 +115,23 @@ final class PartitionTier {
      * records that were never committed, and its open transactions may never end.
      */
     LeaderResponse verify(PartitionLog log, LeaderResponse response) {
+        return response instanceof LeaderResponse.Records records
+                        && records.logStartOffset() == log.view().endOffset()
+                        && isUnconfirmed(log, image())
+                ? new LeaderResponse.OutOfRange(records.logStartOffset())
+                : response;
+    }
+
+    static boolean isUnconfirmed(PartitionLog log, TierImage tier) {
         LogView view = log.view();
         long endOffset = view.endOffset();
-        boolean isUnconfirmed =
-                response instanceof LeaderResponse.Records records
-                        && records.logStartOffset() == endOffset
-                        && view.logStartOffset() < endOffset
-                        && !image().isEmpty()
-                        && endOffset <= image().endOffset()
-                        && (endOffset < image().endOffset()
-                                || contradicts(view)
-                                || log.activeProducers().stream()
-                                        .anyMatch(each -> each.txnFirstOffset() >= 0));
-        return isUnconfirmed ? new LeaderResponse.OutOfRange(endOffset) : response;
+        return view.logStartOffset() < endOffset
+                && !tier.isEmpty()
+                && endOffset <= tier.endOffset()
+                && (endOffset < tier.endOffset()
+                        || contradicts(view, tier)
+                        || log.activeProducers().stream()
+                                .anyMatch(each -> each.txnFirstOffset() >= 0));
     }
 
     /**

@@ -22,6 +22,7 @@ public final class SimBroker {
     private SimDisk disk;
     private long syncNsMax = 3_000_000;
     private Map<String, String> properties = Map.of();
+    private @Nullable SimTiering tiering;
     private int incarnationCount;
     private boolean isStopping;
     private boolean isRestartPending;
@@ -64,6 +65,15 @@ public final class SimBroker {
     /** The next process starts with these static settings. */
     public void configure(Map<String, String> settings) {
         properties = settings;
+    }
+
+    /** The next process starts with an object store. */
+    public void useStore(SimTiering with) {
+        tiering = with;
+    }
+
+    @Nullable SimTiering tiering() {
+        return tiering;
     }
 
     SimClock clock() {

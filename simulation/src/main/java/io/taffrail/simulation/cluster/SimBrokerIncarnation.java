@@ -6,6 +6,7 @@ import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.queue.Queues;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.tier.Tiering;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.protocol.client.NodeAddress;
@@ -14,6 +15,7 @@ import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.security.NodeTrust;
 import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.SharedListener;
+import io.taffrail.protocol.wire.ChangeTiersRequest;
 import io.taffrail.simulation.disk.SimDisk;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -62,6 +64,7 @@ public final class SimBrokerIncarnation {
         this.sockets =
                 new SimTransport(
                         world.network(), machine.id(), process, () -> "broker-" + machine.id());
+        sockets.repeatLater(request -> request instanceof ChangeTiersRequest);
         this.node =
                 new BrokerNode(
                         config(machine, world.controllers().address(), properties),
@@ -116,8 +119,13 @@ public final class SimBrokerIncarnation {
     }
 
     /** Null until the logs are open. */
-    @Nullable Queues queues() {
+    public @Nullable Queues queues() {
         return node.queues();
+    }
+
+    /** Null until the broker has found its cluster. */
+    public @Nullable Tiering tiering() {
+        return node.tiering();
     }
 
     boolean hasDetectedPause() {

@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.apache.kafka.common.message.DescribeQuorumResponseData.Listener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,6 +100,13 @@ public final class SimControllers {
     /** The committed metadata, which no node may have received yet. */
     public MetadataImage image() {
         return image;
+    }
+
+    /** Continues from a copy of another cluster's metadata. Call before any node starts. */
+    public void restore(MetadataImage copy) {
+        image = copy;
+        listeners.forEach(each -> each.onSnapshot(copy));
+        setLeader(true);
     }
 
     boolean hasLeader() {

@@ -1,6 +1,7 @@
 package io.taffrail.simulation.cluster;
 
 import io.taffrail.broker.BrokerEnvironment;
+import io.taffrail.broker.BrokerEnvironment.KafkaListeners;
 import io.taffrail.broker.compactor.CompactionRunner;
 import io.taffrail.broker.compactor.CompactorSettings;
 import io.taffrail.broker.partition.Partitions;
@@ -10,6 +11,8 @@ import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.store.LogWork;
+import io.taffrail.broker.tier.Bucket;
+import io.taffrail.broker.tier.TierLimits;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.memory.NodeMemory;
@@ -29,6 +32,7 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** The machine of one simulated broker process. */
 final class SimEnvironment implements BrokerEnvironment {
@@ -47,6 +51,7 @@ final class SimEnvironment implements BrokerEnvironment {
     private final SimProcess process;
     private final SimTransport sockets;
     private final LongSupplier syncNsMax;
+    private final @Nullable SimTiering tiering;
 
     /**
      * @param syncNsMax the maximum duration of a disk sync
@@ -59,6 +64,7 @@ final class SimEnvironment implements BrokerEnvironment {
         this.process = sockets.process();
         this.sockets = sockets;
         this.syncNsMax = syncNsMax;
+        this.tiering = machine.tiering();
     }
 
     @Override
@@ -78,7 +84,18 @@ final class SimEnvironment implements BrokerEnvironment {
 
     @Override
     public SharedPool pool(NodeMemory.Use use) {
-        return SharedPool.unlimited();
+        Integer bytes = tiering == null ? null : tiering.poolBytes().get(use);
+        return bytes == null ? SharedPool.unlimited() : new SharedPool(bytes);
+    }
+
+    @Override
+    public @Nullable Bucket newBucket() {
+        return tiering == null ? null : tiering.buckets().apply(process);
+    }
+
+    @Override
+    public TierLimits tierLimits() {
+        return tiering == null ? TierLimits.DEFAULT : tiering.limits();
     }
 
     @Override

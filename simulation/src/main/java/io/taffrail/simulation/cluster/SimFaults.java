@@ -45,6 +45,7 @@ public final class SimFaults {
     private final List<Kind> kinds;
     private final Consumer<SimBroker> powerLoss;
     private final long pauseMsMax;
+    private final Set<Kind> injected = EnumSet.noneOf(Kind.class);
     private int inProgress;
     private boolean isReplicaDamaged;
 
@@ -88,6 +89,7 @@ public final class SimFaults {
         SimBroker victim = world.brokers().get(random.nextInt(world.brokers().size()));
         Kind kind = kinds.get(random.nextInt(kinds.size()));
         LOG.info("{} ms: {} of broker {}", world.scheduler().nowNs() / MS, kind, victim.id());
+        injected.add(kind);
         switch (kind) {
             case CRASH -> {
                 powerLoss.accept(victim);
@@ -228,6 +230,10 @@ public final class SimFaults {
     private boolean areAllServing() {
         return !world.checker().reliesOnLostDisk()
                 && world.brokers().stream().allMatch(SimBroker::isServing);
+    }
+
+    public boolean hasInjected(Kind kind) {
+        return injected.contains(kind);
     }
 
     /** Whether a fault is in progress. */

@@ -1,0 +1,100 @@
+package io.taffrail.broker.tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.kernel.metadata.MetadataEvent;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.NodeRole;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What broker 1 concludes from the marks of other processes. */
+class BucketWatchTest {
+    private static final UUID OTHER = new UUID(0, 2);
+
+    private final TierFixture store = new TierFixture(TierLimits.DEFAULT, 1 << 20);
+    private final Tiering tiering = store.tiering;
+
+    @BeforeEach
+    void register() {
+        register(1, TierFixture.INCARNATION);
+    }
+
+    private void register(int id, UUID incarnationId) {
+        long index = store.image.appliedIndex() + 1;
+        var node =
+                new NodeImage(
+                        id,
+                        NodeRole.BROKER,
+                        index,
+                        incarnationId,
+                        List.of(),
+                        null,
+                        false,
+                        false,
+                        List.of());
+        store.image = store.image.evolve(new MetadataEvent.NodeRegistered(node), index);
+    }
+
+    private void mark(int id, long sequence) {
+        store.objects.put(
+                "c/brokers/" + new BrokerMark(id, OTHER, 0, TierFixture.INTERVAL_MS, sequence),
+                new byte[0]);
+    }
+
+    @Test
+    void theLeftoverMarksOfAPredecessorOnlyPostponeDeletions() {
+        LongStream.range(0, 9).forEach(sequence -> mark(1, sequence));
+        tiering.begin();
+
+        for (int round = 0; round < 5; round++) {
+            store.time.pass(TierFixture.INTERVAL_MS);
+            assertThat(tiering.rival()).isNull();
+            assertThat(tiering.mayDelete()).isFalse();
+        }
+        store.time.pass(2 * TierFixture.INTERVAL_MS);
+        assertThat(tiering.mayDelete()).isTrue();
+        assertThat(store.objects).hasSize(1);
+    }
+
+    @Test
+    void anUnregisteredProcessThatRenewsItsMarkIsARival() {
+        tiering.begin();
+        for (int round = 0; round < 8; round++) {
+            mark(1, round);
+            store.time.pass(TierFixture.INTERVAL_MS);
+        }
+
+        assertThat(tiering.rival()).contains("memory:///c/brokers/1_" + OTHER);
+        assertThat(tiering.mayDelete()).isFalse();
+    }
+
+    @Test
+    void aBrokerThatHasJustStartedIsNoObstacleAndIsFoundWithinSeconds() {
+        tiering.begin();
+        store.time.pass(1_000);
+        register(2, OTHER);
+        store.time.pass(1_500);
+        assertThat(tiering.isChecked(List.of(1, 2))).isFalse();
+
+        mark(2, 0);
+        store.time.pass(2_500);
+        assertThat(tiering.isChecked(List.of(1, 2))).isTrue();
+        assertThat(tiering.uploadObstacle(List.of(1, 2))).isNull();
+    }
+
+    @Test
+    void aBrokerThatNeverWritesAMarkStopsUploads() {
+        register(2, OTHER);
+        tiering.begin();
+        store.time.pass(5_000);
+
+        assertThat(tiering.isChecked(List.of(1, 2))).isTrue();
+        assertThat(tiering.uploadObstacle(List.of(1, 2)))
+                .startsWith("brokers [2] have not written to memory:///c/");
+        assertThat(tiering.uploadObstacle(List.of(1))).isNull();
+    }
+}

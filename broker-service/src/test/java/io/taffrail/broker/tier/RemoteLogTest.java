@@ -1,0 +1,193 @@
+package io.taffrail.broker.tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.taffrail.broker.storage.log.LogFixture;
+import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.metadata.TierImage;
+import io.taffrail.protocol.records.BatchHeader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uploads real logs in which each batch has one record and becomes one block, and reads them. */
+class RemoteLogTest {
+    private static final long LARGE_POOL = 64 << 20;
+
+    @TempDir Path directory;
+    private LogFixture local;
+
+    @BeforeEach
+    void open() throws IOException {
+        local = new LogFixture(directory);
+        local.open();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        local.log.close();
+    }
+
+    private static TierLimits pagesOf(int blocks) {
+        return new TierLimits(1, 64 << 10, Long.MAX_VALUE, blocks, 1);
+    }
+
+    private LogView logOf(int batches) {
+        for (int i = 0; i < batches; i++) {
+            local.append(LogFixture.batch(1));
+        }
+        return local.log.view();
+    }
+
+    @Test
+    void aSingleLookupDownloadsOneBlock() {
+        var store = new TierFixture(pagesOf(512), LARGE_POOL);
+        RemoteLog remote = store.upload(0, logOf(30));
+
+        for (int i = 0; i < 3; i++) {
+            store.read(remote, 5);
+            store.time.pass(100);
+        }
+
+        assertThat(store.downloads).filteredOn(key -> key.contains("/records-")).hasSize(1);
+    }
+
+    @Test
+    void aSequentialReaderFindsItsNextBlocksInTheCache() throws IOException {
+        var store = new TierFixture(pagesOf(512), LARGE_POOL);
+        RemoteLog remote = store.upload(0, logOf(30));
+        store.read(remote, 0);
+        store.read(remote, 1);
+
+        for (int offset = 2; offset < 30; offset++) {
+            assertThat(remote.blockAt(offset, 30).extent().startOffset()).isEqualTo(offset);
+            store.time.pass(2);
+        }
+        assertThat(store.downloads).filteredOn(key -> key.contains("/records-")).hasSize(30);
+    }
+
+    @Test
+    void aBatchMayBeLargerThanABlockAnObjectAndEveryPool() {
+        var store = new TierFixture(new TierLimits(1_000, 2_000, Long.MAX_VALUE, 512, 1), 4_000);
+        logOf(1);
+        local.append(LogFixture.batch(500));
+        RemoteLog remote = store.upload(0, logOf(1));
+
+        Block block = store.read(remote, 250);
+        var batch = new BatchHeader().wrap(block.bytes(0, (int) block.size()), 0);
+
+        assertThat(batch.recordCount()).isEqualTo(500);
+        assertThat(batch.isCrcValid()).isTrue();
+        assertThat(store.read(remote, 501).extent().endOffset()).isEqualTo(502);
+        assertThat(store.pools.get(NodeMemory.Use.UPLOADS).takenBytes()).isZero();
+    }
+
+    @Test
+    void readersProgressAlthoughTheyEvictEachOthersIndexes() {
+        var store = new TierFixture(pagesOf(4), 8_000);
+        LogView log = logOf(9);
+        List<RemoteLog> partitions =
+                IntStream.range(0, 20).mapToObj(each -> store.upload(each, log)).toList();
+
+        var reads =
+                partitions.stream()
+                        .map(each ->
+                                RemoteLog.whenLoaded(() -> each.blockAt(0, 9), store.time::execute))
+                        .toList();
+        store.time.pass(60_000);
+
+        assertThat(reads).allMatch(each -> each.state() == Future.State.SUCCESS);
+    }
+
+    @Test
+    @Tag("slow")
+    void aReadAmong100000BlocksNeedsThreeSmallDownloads() {
+        var store = new TierFixture(pagesOf(512), LARGE_POOL);
+        RemoteLog remote = store.upload(0, logOf(100_000));
+
+        assertThat(store.read(remote, 54_321).extent().startOffset()).isEqualTo(54_321);
+
+        assertThat(store.downloads).hasSize(3);
+        assertThat(store.tiering.counters().downloadedBytes()).isLessThan(40_000);
+        assertThat(store.pools.get(NodeMemory.Use.REMOTE_INDEXES).takenBytes())
+                .isLessThan(128 << 10);
+    }
+
+    @Test
+    void everyCorruptByteIsReportedWithItsObject() {
+        var original = new TierFixture(pagesOf(2), LARGE_POOL);
+        TierImage tier = original.upload(0, logOf(3)).tier();
+        assertThat(original.objects).hasSize(3);
+
+        original.objects.forEach((key, bytes) -> {
+            for (int at = 0; at < bytes.length; at++) {
+                var store = new TierFixture(pagesOf(2), LARGE_POOL);
+                store.objects.putAll(original.objects);
+                store.objects.put(key, bytes.clone());
+                store.objects.get(key)[at] ^= 1;
+
+                assertUnreadable(store, tier, "the object memory:///" + key + " is corrupt");
+            }
+        });
+    }
+
+    @Test
+    void aMissingOrTruncatedObjectIsReportedWithItsName() {
+        var original = new TierFixture(pagesOf(2), LARGE_POOL);
+        TierImage tier = original.upload(0, logOf(3)).tier();
+
+        original.objects.forEach((key, bytes) -> {
+            var missing = new TierFixture(pagesOf(2), LARGE_POOL);
+            missing.objects.putAll(original.objects);
+            missing.objects.remove(key);
+            assertUnreadable(missing, tier, "the object memory:///" + key + " is missing");
+
+            var truncated = new TierFixture(pagesOf(2), LARGE_POOL);
+            truncated.objects.putAll(original.objects);
+            truncated.objects.put(key, Arrays.copyOf(bytes, bytes.length - 1));
+            assertUnreadable(truncated, tier, "the object memory:///" + key + " is corrupt");
+        });
+    }
+
+    private static void assertUnreadable(TierFixture store, TierImage tier, String message) {
+        var remote = new RemoteLog(store.partition(0), tier);
+        assertThatThrownBy(
+                        () -> {
+                            LongStream.range(0, tier.endOffset())
+                                    .forEach(offset -> store.read(remote, offset));
+                            store.await(remote.partition().producers(tier));
+                        })
+                .cause()
+                .hasMessageStartingWith(message)
+                .matches(failure -> RemoteStorageException.of(failure).isPermanent());
+    }
+
+    @Test
+    void aGapInTheIndexIsReportedWithTheNextOffset() {
+        var store = new TierFixture(pagesOf(512), LARGE_POOL);
+        RemoteLog first = store.upload(0, logOf(3));
+        logOf(4);
+        local.log.deleteRecordsBefore(5);
+        var remote =
+                new RemoteLog(
+                        first.partition(),
+                        store.await(new Upload(first, local.log.view(), 7, 0).run(Long.MAX_VALUE)));
+
+        assertThatThrownBy(() -> store.read(remote, 3))
+                .cause()
+                .hasMessageContainingAll("offsets 3 to 4 of events-0", "continue at offset 5");
+        assertThat(store.read(remote, 2).extent().endOffset()).isEqualTo(3);
+        assertThat(store.read(remote, 5).extent().startOffset()).isEqualTo(5);
+    }
+}

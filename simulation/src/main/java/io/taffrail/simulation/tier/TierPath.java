@@ -1,0 +1,21 @@
+package io.taffrail.simulation.tier;
+
+/** What a run has exercised. */
+public enum TierPath {
+    UPLOADED,
+    PAGE_WRITTEN,
+    UPLOADED_RECORD_READ,
+    UPLOADED_ABORT_SKIPPED,
+    UPLOADED_RECORD_FOUND_BY_TIME,
+    UPLOADED_RECORD_QUEUED,
+    RETRY_OF_UPLOADED_BATCH,
+    RETENTION_APPLIED,
+    PURGED,
+    DISABLED,
+    TOPIC_RECREATED,
+    UNCLEAN_ELECTION,
+    LEADER_RESTARTED_LOG,
+    LATE_WRITE,
+    CRASHED_AT_STEP,
+    RIVAL_REPORTED
+}
