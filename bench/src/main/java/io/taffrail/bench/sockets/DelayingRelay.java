@@ -1,5 +1,6 @@
 package io.taffrail.bench.sockets;
 
+import io.taffrail.bench.LoadOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,8 +11,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Forwards one TCP connection, and delays each direction by half of a round-trip time. */
-final class DelayingRelay {
+/** Forwards TCP connections, and delays each direction by half of a round-trip time. */
+public final class DelayingRelay {
 
     private static final int READ_BYTES = 256 << 10;
     private static final int READS_MAX = 1_024;
@@ -26,19 +27,33 @@ final class DelayingRelay {
 
     private DelayingRelay() {}
 
+    /** Relays between two ports on loopback until it is stopped. */
+    public static void main(String[] args) throws IOException {
+        var options = new LoadOptions(args, "port", "to", "round-trip-ms");
+        relay(
+                new ServerSocket(options.count("port", 0), 0, InetAddress.getLoopbackAddress()),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), options.count("to", 0)),
+                options.count("round-trip-ms", 0));
+    }
+
     /** Returns the address to connect to. */
     static InetSocketAddress start(InetSocketAddress server, int roundTripMs) throws IOException {
-        var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        spawn(() -> relay(listener, server, roundTripMs));
+        return new InetSocketAddress(listener.getInetAddress(), listener.getLocalPort());
+    }
+
+    private static void relay(ServerSocket listener, InetSocketAddress server, int roundTripMs)
+            throws IOException {
         long delayNs = TimeUnit.MILLISECONDS.toNanos(roundTripMs) / 2;
-        spawn(() -> {
-            try (listener) {
+        try (listener) {
+            while (true) {
                 Socket client = listener.accept();
                 var upstream = new Socket(server.getAddress(), server.getPort());
                 forward(client, upstream, delayNs);
                 forward(upstream, client, delayNs);
             }
-        });
-        return new InetSocketAddress(listener.getInetAddress(), listener.getLocalPort());
+        }
     }
 
     private static void forward(Socket from, Socket to, long delayNs) throws IOException {
