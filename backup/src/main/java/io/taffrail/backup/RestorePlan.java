@@ -11,6 +11,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -108,6 +109,8 @@ public final class RestorePlan {
                 .keySet()
                 .removeIf(name ->
                         OF_NODES.matcher(name).matches()
+                                || (CopiedTiering.isDefaultLimit(name)
+                                        && !CopiedTiering.isPossible(target.image()))
                                 || target.image()
                                         .configs(ConfigResource.ALL_BROKERS)
                                         .containsKey(name));
@@ -200,6 +203,7 @@ public final class RestorePlan {
         boolean isExpiring = false;
         if (!StateTopics.contains(name)) {
             keepInherited(topic, replicas, settings);
+            keepTiering(topic, name, settings);
             isExpiring = noteRetention(topic, name, nowMs);
         }
         if (options.isWholeCluster()) {
@@ -276,6 +280,18 @@ public final class RestorePlan {
                                         .getOrDefault(TopicConfigs.MIN_INSYNC_REPLICAS, "1")
                                         .strip())) {
             settings.put(TopicConfigs.MIN_INSYNC_REPLICAS, Integer.toString(minimum));
+        }
+    }
+
+    private void keepTiering(Topic topic, String name, Map<String, String> settings) {
+        boolean isTiered = TierConfigs.isSet(topic.settings(), TierConfigs.ENABLE);
+        if (isTiered && CopiedTiering.isPossible(target.image())) {
+            CopiedTiering.adapt(settings, key -> effective(topic, key));
+        } else {
+            settings.keySet().removeAll(TierConfigs.NAMES);
+            if (isTiered) {
+                notes.add(CopiedTiering.note(name));
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.taffrail.backup.kafka.Logs.Fetched;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
+import io.taffrail.protocol.wire.ErrorDetail;
 import io.taffrail.protocol.wire.RestoredRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -118,7 +119,10 @@ public final class LogRequests {
                             found.getOrDefault(named(partition), omitted));
             outcomes.put(
                     partition,
-                    new Outcome<>(data.errorCode(), null, fetched(data, read.leaderEpoch())));
+                    new Outcome<>(
+                            data.errorCode(),
+                            ErrorDetail.of(data),
+                            fetched(data, read.leaderEpoch())));
         }
         return outcomes;
     }

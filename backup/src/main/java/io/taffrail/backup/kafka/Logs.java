@@ -1,5 +1,6 @@
 package io.taffrail.backup.kafka;
 
+import io.taffrail.backup.run.BackupException;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
@@ -10,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -21,7 +23,7 @@ public final class Logs implements LogSource {
     public static final long LATEST = -1;
     public static final long STABLE = Long.MIN_VALUE;
 
-    /** The first offset that Kafka's tiered storage has not removed from the broker's disk. */
+    /** The first offset that tiered storage has not removed from the broker's disk. */
     static final long EARLIEST_LOCAL = -4;
 
     private static final int WAIT_MS = 500;
@@ -177,9 +179,17 @@ public final class Logs implements LogSource {
                                             Integer.MAX_VALUE,
                                             bytesMax == 0 ? 0 : WAIT_MS,
                                             isCommitted));
+                    if (outcome.errorCode() == Errors.CORRUPT_MESSAGE.code()
+                            && outcome.message() != null) {
+                        throw new BackupException(
+                                "Its records are unreadable: %s.", outcome.reason());
+                    }
                     Fetched fetched = outcome.isOutOfRange() ? outcome.value() : outcome.orThrow();
                     if (fetched.highWatermark() < 0) {
-                        throw new IOException("its leader does not know the end of the log yet");
+                        throw new IOException(
+                                Objects.requireNonNullElse(
+                                        outcome.message(),
+                                        "its leader does not know the end of the log yet"));
                     }
                     return fetched.with(isRetried, fetched.batches());
                 });

@@ -1,5 +1,6 @@
 package io.taffrail.backup.mirror;
 
+import io.taffrail.backup.CopiedTiering;
 import io.taffrail.backup.RestorePlan;
 import io.taffrail.backup.kafka.Outcome;
 import io.taffrail.backup.kafka.PublicCluster;
@@ -11,8 +12,10 @@ import io.taffrail.backup.kafka.TopicChanges.NewTopic;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Decides how the target's topics must change to match the source's. Pure. */
 final class TopicPlan {
@@ -141,12 +145,22 @@ final class TopicPlan {
             deleted.removeIf(key ->
                     wanted.containsKey(key)
                             || isOfCluster(key)
+                            || isOwnTiering(key, wanted)
                             || key.equals(TopicConfigs.MIN_INSYNC_REPLICAS));
             wanted.entrySet().removeIf(each -> each.getValue().equals(own.get(each.getKey())));
             if (!wanted.isEmpty() || !deleted.isEmpty()) {
                 changed.add(new Change(name, wanted, deleted));
             }
         }
+    }
+
+    /**
+     * Disabling tiering would delete records that the source can still have, so a copy's settings
+     * for it only follow a tiered source.
+     */
+    private static boolean isOwnTiering(String name, Map<String, String> wanted) {
+        return TierConfigs.NAMES.contains(name)
+                && !(wanted.containsKey(TierConfigs.ENABLE) && CopiedTiering.LIMITS.contains(name));
     }
 
     /** The overrides that make a topic behave as it does in the source. */
@@ -162,7 +176,8 @@ final class TopicPlan {
             String value = key == null ? setting.value() : key.canonical(setting.value());
             boolean isKept =
                     setting.isOverride()
-                            || (INHERITED.contains(name) && !value.equals(defaultOf(target, name)));
+                            || ((INHERITED.contains(name) || CopiedTiering.LIMITS.contains(name))
+                                    && !value.equals(defaultOf(target, name)));
             if (!isKept || isOfCluster(name)) {
                 return;
             }
@@ -180,7 +195,21 @@ final class TopicPlan {
                 TopicConfigs.MIN_INSYNC_REPLICAS,
                 (_, value) ->
                         Integer.toString(Math.min(replicas, Integer.parseInt(value.strip()))));
+        keepTiering(topic, described.get(TierConfigs.ENABLE), wanted);
         return wanted;
+    }
+
+    private void keepTiering(String topic, @Nullable Setting enabled, Map<String, String> wanted) {
+        boolean isTiered = enabled != null && Boolean.parseBoolean(enabled.value().strip());
+        MetadataImage image = target.image();
+        if (isTiered && (TierConfigs.isTiered(image, topic) || CopiedTiering.isPossible(image))) {
+            CopiedTiering.adapt(wanted, name -> defaultOf(target, name));
+        } else {
+            wanted.keySet().removeAll(TierConfigs.NAMES);
+            if (isTiered) {
+                notes.add(CopiedTiering.note(topic));
+            }
+        }
     }
 
     /** Whether each cluster has its own value of the setting. */
