@@ -178,6 +178,8 @@ export interface Topic {
   offline: number;
   /** Unknown while none of its logs is open. */
   sizeBytes: Maybe<number>;
+  /** The size in object storage; present only for a tiered topic. */
+  remoteBytes?: Maybe<number>;
   recordsInPerS: number;
   bytesInPerS: number;
   /** -1 when unlimited, as without "delete" in the policy. */
@@ -218,6 +220,8 @@ export interface Partition {
   startOffset: Maybe<string>;
   endOffset: Maybe<string>;
   sizeBytes: Maybe<number>;
+  /** The size in object storage; present only for a tiered topic. */
+  remoteBytes?: Maybe<number>;
   replicaLag: Record<string, { records: Maybe<string>; seconds: Maybe<number> }>;
   /** Present only for a compacted topic whose leader reports it. */
   compaction?: Maybe<Compaction>;

@@ -8,6 +8,8 @@ export interface Volume {
   unknown: number[];
   /** False if the counts are offsets, which include transaction markers and removed records. */
   exact?: boolean;
+  /** True if some records are only in object storage, and are counted in blocks. */
+  estimated?: boolean;
 }
 
 /** The minimum width of a touch target. */

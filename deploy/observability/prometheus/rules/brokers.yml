@@ -100,6 +100,45 @@ groups:
           summary: "{{ $labels.instance }} is compacting more slowly than producers write: {{ $value | humanize1024 }}B backlog"
           description: "Increase log.cleaner.threads, log.cleaner.dedupe.buffer.size or log.cleaner.io.max.bytes.per.second."
 
+      - alert: TaffrailStoreUnavailable
+        expr: taffrail_store_up < 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the object store"
+          description: "Segments stay on disk, and reads of older records wait. `taffrail cluster health` shows the store's error."
+
+      - alert: TaffrailUploadsBehind
+        expr: taffrail_upload_lag_seconds > 300
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has not uploaded a partition's due segments for {{ $value | humanizeDuration }}"
+          description: "Segments stay on disk until they are uploaded. Check `taffrail cluster health`, and the bandwidth to the store."
+
+      - alert: TaffrailTieringFails
+        expr: taffrail_tiering_failing_partitions > 0 and taffrail_store_up > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot upload or delete the objects of {{ $value }} partitions"
+          description: "The disks or the bucket keep growing. `taffrail cluster health` shows the cause, such as a missing permission or a lost index."
+
+      - alert: TaffrailObjectUnreadable
+        expr: increase(taffrail_store_unreadable_reads_total[5m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has found a missing or corrupt object"
+          description: "Readers stop at its records. `taffrail cluster health` and the broker's log name the object. Restore it, or move the readers past it."
+
+      - alert: TaffrailStoreShared
+        expr: taffrail_store_shared > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} shares its objects with a copy of this cluster"
+          description: "Neither cluster deletes objects. Stop the copy for good, and delete its marks, which `taffrail cluster health` names."
+
       - alert: TaffrailTransactionHangs
         expr: taffrail_transactions_oldest_seconds > 3600
         for: 5m

@@ -398,6 +398,44 @@ tests:
           - labels: 'ALERTS{alertname="TaffrailCompactorDead", alertstate="firing", severity="warning", instance="broker-1:8080"}'
             value: 1
 
+  - name: problems of the object store are reported when they last, and a lost object at once
+    interval: 1m
+    input_series:
+      - series: 'taffrail_store_up{instance="broker-1:8080"}'
+        values: "1 0x2 1x5 0x40"
+      - series: 'taffrail_tiering_failing_partitions{instance="broker-1:8080"}'
+        values: "0x9 3x40"
+      - series: 'taffrail_upload_lag_seconds{instance="broker-1:8080"}'
+        values: "0x9 60+60x40"
+      - series: 'taffrail_store_up{instance="broker-2:8080"}'
+        values: "1x50"
+      - series: 'taffrail_tiering_failing_partitions{instance="broker-2:8080"}'
+        values: "0x9 1x40"
+      - series: 'taffrail_store_unreadable_reads_total{instance="broker-3:8080"}'
+        values: "0x10 4x40"
+      - series: 'taffrail_store_shared{instance="broker-4:8080"}'
+        values: "0x9 1x40"
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing", alertname=~"Taffrail(Store.*|Uploads.*|Tiering.*|Object.*)"}
+        eval_time: 9m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing", alertname=~"Taffrail(Store.*|Uploads.*|Tiering.*|Object.*)"}
+        eval_time: 12m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TaffrailObjectUnreadable", alertstate="firing", severity="critical", instance="broker-3:8080"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing", alertname=~"Taffrail(Store.*|Uploads.*|Tiering.*|Object.*)"}
+        eval_time: 40m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TaffrailStoreUnavailable", alertstate="firing", severity="warning", instance="broker-1:8080"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailUploadsBehind", alertstate="firing", severity="warning", instance="broker-1:8080"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailTieringFails", alertstate="firing", severity="warning", instance="broker-2:8080"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailStoreShared", alertstate="firing", severity="warning", instance="broker-4:8080"}'
+            value: 1
+
   - name: a transaction is reported when it is open for much longer than coordinators allow
     interval: 1m
     input_series:

@@ -26,6 +26,7 @@ const ORDER: Record<string, (left: Row, right: Row) => number> = {
   id: (left, right) => left.id - right.id,
   records: (left, right) => compareLong(recordsIn(left.partition), recordsIn(right.partition)),
   size: (left, right) => (left.partition.sizeBytes ?? -1) - (right.partition.sizeBytes ?? -1),
+  remote: (left, right) => (left.partition.remoteBytes ?? -1) - (right.partition.remoteBytes ?? -1),
   lag: (left, right) =>
     heat(left.partition) - heat(right.partition) ||
     (worstLagSeconds(left.partition) ?? -1) - (worstLagSeconds(right.partition) ?? -1),
@@ -86,6 +87,7 @@ export function Partitions() {
             brokers,
             rows.some((row) => row.partition.compaction != null),
             topic.mirror != null,
+            topic.remoteBytes != null,
           )}
           count={rows.length}
           rowAt={(index) => rows[index]}
@@ -140,9 +142,19 @@ const MIRROR: Column<Row> = {
     ),
 };
 
+const REMOTE: Column<Row> = {
+  key: "remote",
+  title: "Remote",
+  hint: "size in object storage",
+  width: "84px",
+  numeric: true,
+  sortable: true,
+  cell: ({ partition }) => bytes(partition.remoteBytes),
+};
+
 const ROLE_SIGNS = { leader: "L", isr: "✓", late: "↓", elr: "E", out: "✕", none: "" };
 
-function columns(brokers: number[], isCompacted: boolean, isMirrored: boolean): Column<Row>[] {
+function columns(brokers: number[], isCompacted: boolean, isMirrored: boolean, isTiered: boolean): Column<Row>[] {
   return [
     { key: "id", title: "Partition", width: "78px", sortable: true, numeric: true, cell: ({ id }) => <b>{id}</b> },
     ...brokers.map((broker, place): Column<Row> => ({
@@ -195,12 +207,13 @@ function columns(brokers: number[], isCompacted: boolean, isMirrored: boolean): 
     isCompacted ? COMPACTION : OFFSETS,
     {
       key: "size",
-      title: "Size",
+      title: isTiered ? "Local" : "Size",
       width: "84px",
       numeric: true,
       sortable: true,
       cell: ({ partition }) => bytes(partition.sizeBytes),
     },
+    ...(isTiered ? [REMOTE] : []),
   ];
 }
 

@@ -137,7 +137,14 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
           )}
           <Fact name="Records in">{perSecond(about.recordsInPerS)}</Fact>
           <Fact name="Bytes in">{bytesPerSecond(about.bytesInPerS)}</Fact>
-          <Fact name="Size">{about.offline > 0 ? "unknown" : bytes(about.sizeBytes)}</Fact>
+          <Fact name={about.remoteBytes == null ? "Size" : "Local size"}>
+            {about.offline > 0 ? "unknown" : bytes(about.sizeBytes)}
+          </Fact>
+          {about.remoteBytes != null && (
+            <Fact name="Remote size" title="In object storage, including uploaded records that are still local">
+              {bytes(about.remoteBytes)}
+            </Fact>
+          )}
           <Fact name="Under-replicated">{about.underReplicated}</Fact>
           <Fact name="Offline">{about.offline}</Fact>
           {compaction !== null && (

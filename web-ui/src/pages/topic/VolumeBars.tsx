@@ -30,7 +30,7 @@ export function VolumeBars({ topic }: { topic: string }) {
       title={
         total === undefined
           ? "Records over time"
-          : `${volume.data?.exact === false ? "Up to " : ""}${plural(total, "record")} in this period`
+          : `${volume.data?.estimated === true ? "About " : volume.data?.exact === false ? "Up to " : ""}${plural(total, "record")} in this period`
       }
       note={volume.data === undefined ? undefined : notes(volume.data)}
       actions={
@@ -74,11 +74,13 @@ export function VolumeBars({ topic }: { topic: string }) {
   );
 }
 
-function notes({ fromMs, bucketMs, records, unknown, exact }: Volume): string {
+function notes({ fromMs, bucketMs, records, unknown, exact, estimated }: Volume): string {
   const missing = unknown.length === 0 ? "" : `; ${plural(unknown.length, "partition")} did not respond`;
   const toMs = fromMs + bucketMs * records.length;
   const end = day(fromMs) === day(toMs) ? clock(toMs) : `${day(toMs)} ${clock(toMs)}`;
-  return `${day(fromMs)} ${clock(fromMs)} to ${end}${missing}${exact === false ? "; counted by offsets, which include transaction markers" : ""}`;
+  const offsets = exact === false ? "; counted by offsets, which include transaction markers" : "";
+  const blocks = estimated === true ? "; records in object storage are counted in blocks" : "";
+  return `${day(fromMs)} ${clock(fromMs)} to ${end}${missing}${offsets}${blocks}`;
 }
 
 function Bars({ volume, onChoose }: { volume: Volume; onChoose: (one: number, other: number) => void }) {

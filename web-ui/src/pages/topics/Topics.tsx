@@ -42,6 +42,7 @@ const COLUMNS: Column<Topic>[] = [
         </Link>
         {topic.internal && <Tag>internal</Tag>}
         {topic.mirror != null && <Tag>mirrored</Tag>}
+        {topic.remoteBytes != null && <Tag>{`${bytes(topic.remoteBytes)} remote`}</Tag>}
         {topic.cleanupPolicy.includes("compact") && <Tag>compact</Tag>}
       </span>
     ),

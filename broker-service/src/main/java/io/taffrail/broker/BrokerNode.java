@@ -255,6 +255,7 @@ public final class BrokerNode implements AutoCloseable {
                             config.nodeId(),
                             following,
                             queues,
+                            tiers,
                             opened,
                             throttle,
                             link,

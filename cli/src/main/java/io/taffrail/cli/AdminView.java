@@ -21,6 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.internals.Topic;
 
 /**
  * The cluster as plans read it through Kafka's admin client.
@@ -60,6 +61,11 @@ record AdminView(Admin admin, boolean isReadCommitted) implements ClusterView {
     @Override
     public Map<PlannedPartition, Long> startOffsets(Collection<PlannedPartition> partitions) {
         return offsets(partitions, OffsetSpec.earliest());
+    }
+
+    /** The first offsets on the leaders' disks. */
+    Map<PlannedPartition, Long> localStartOffsets(Collection<PlannedPartition> partitions) {
+        return offsets(partitions, OffsetSpec.earliestLocal());
     }
 
     @Override

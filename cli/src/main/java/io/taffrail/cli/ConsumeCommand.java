@@ -1,6 +1,7 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.ExplainingConsumer;
 import io.taffrail.cli.command.Interruption;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
@@ -25,7 +26,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.WakeupException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -190,8 +190,7 @@ final class ConsumeCommand implements Callable<Integer> {
     }
 
     private KafkaConsumer<byte[], byte[]> consumer() {
-        return new KafkaConsumer<>(
-                properties(), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        return new ExplainingConsumer(properties());
     }
 
     /** The gateway runs the search; the Kafka protocol only provides the start and end offsets. */

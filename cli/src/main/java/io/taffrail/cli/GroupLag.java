@@ -1,8 +1,10 @@
 package io.taffrail.cli;
 
+import io.taffrail.cli.command.ExplainingConsumer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -12,9 +14,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +142,7 @@ final class GroupLag {
             behind.forEach((partition, lag) -> consumer.seek(partition, lag.nextOffset()));
             long deadlineNs = System.nanoTime() + READ_MS_MAX * 1_000_000;
             while (!behind.isEmpty() && System.nanoTime() - deadlineNs < 0) {
-                var polled = consumer.poll(POLL);
+                var polled = poll(consumer, behind.keySet());
                 Map.copyOf(behind)
                         .forEach((partition, lag) -> {
                             var records = polled.records(partition);
@@ -159,6 +163,25 @@ final class GroupLag {
                             consumer.pause(Set.of(partition));
                         });
             }
+        }
+    }
+
+    /** Removes a partition whose next records are unreadable, so that its age stays unknown. */
+    private static ConsumerRecords<byte[], byte[]> poll(
+            KafkaConsumer<byte[], byte[]> consumer, Set<TopicPartition> behind) {
+        try {
+            return consumer.poll(POLL);
+        } catch (KafkaException e) {
+            List<TopicPartition> unreadable =
+                    consumer.assignment().stream()
+                            .filter(each -> ExplainingConsumer.isUnreadable(e, each))
+                            .toList();
+            if (unreadable.isEmpty()) {
+                throw e;
+            }
+            unreadable.forEach(behind::remove);
+            consumer.pause(unreadable);
+            return ConsumerRecords.empty();
         }
     }
 }

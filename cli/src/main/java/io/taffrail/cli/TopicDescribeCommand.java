@@ -27,6 +27,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,8 +35,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code taffrail topic describe TOPIC}. Kafka's protocol does not report compaction progress, so
- * it is requested from a gateway and omitted if there is none.
+ * {@code taffrail topic describe TOPIC}. Kafka's protocol reports neither compaction progress nor
+ * remote sizes, so they are requested from a gateway and omitted if there is none.
  */
 @Command(
         name = "describe",
@@ -71,7 +72,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
      *
      * @param settings the topic's own settings
      * @param compaction by partition; empty for a topic that is not compacted
-     * @param silence why the compaction progress is unknown, or empty
+     * @param tiers by partition; empty for a topic that is not tiered
+     * @param silence why these are unknown, or empty
      */
     private record Described(
             TopicDescription topic,
@@ -79,6 +81,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
             Map<TopicPartition, Long> ends,
             Map<String, String> settings,
             Map<Integer, JsonNode> compaction,
+            Map<Integer, JsonNode> tiers,
             String silence) {}
 
     @Override
@@ -92,20 +95,26 @@ final class TopicDescribeCommand implements Callable<Integer> {
             // it.
             Map<TopicPartition, Long> starts = offsets(admin, topic, OffsetSpec.earliest());
             Map<TopicPartition, Long> ends = offsets(admin, topic, OffsetSpec.latest());
-            Map<Integer, JsonNode> compaction = Map.of();
-            String compactionError = "";
-            if (isCompacted(config)) {
+            List<JsonNode> partitions = List.of();
+            String silence = "";
+            if (isCompacted(config) || isTiered(overrides(config))) {
                 try {
-                    compaction = compaction();
+                    partitions = partitionsAtGateway();
                 } catch (CommandFailure e) {
-                    compactionError =
+                    silence =
                             Objects.requireNonNullElse(
                                     e.getMessage(), "The gateway did not respond.");
                 }
             }
             described =
                     new Described(
-                            topic, starts, ends, overrides(config), compaction, compactionError);
+                            topic,
+                            starts,
+                            ends,
+                            overrides(config),
+                            byPartition(partitions, "compaction"),
+                            byPartition(partitions, "tiers"),
+                            silence);
         }
         List<ConfigEntry> effective =
                 config.entries().stream()
@@ -160,14 +169,23 @@ final class TopicDescribeCommand implements Callable<Integer> {
         return settings;
     }
 
-    private Map<Integer, JsonNode> compaction() throws InterruptedException {
-        Map<Integer, JsonNode> byPartition = new HashMap<>();
+    private static boolean isTiered(Map<String, String> settings) {
+        return Boolean.parseBoolean(settings.getOrDefault("remote.storage.enable", "").strip());
+    }
+
+    private List<JsonNode> partitionsAtGateway() throws InterruptedException {
         GatewayClient gateway = cluster.requireGateway();
-        String path = gateway.clusterPath() + "/topics/" + name + "/partitions";
-        for (JsonNode partition : gateway.get(path).path("data")) {
-            if (partition.path("compaction").isObject()) {
-                byPartition.put(
-                        partition.path("partition_id").asInt(), partition.path("compaction"));
+        return gateway.get(gateway.clusterPath() + "/topics/" + name + "/partitions")
+                .path("data")
+                .valueStream()
+                .toList();
+    }
+
+    private static Map<Integer, JsonNode> byPartition(List<JsonNode> partitions, String field) {
+        Map<Integer, JsonNode> byPartition = new HashMap<>();
+        for (JsonNode partition : partitions) {
+            if (partition.path(field).isObject()) {
+                byPartition.put(partition.path("partition_id").asInt(), partition.path(field));
             }
         }
         return byPartition;
@@ -205,6 +223,10 @@ final class TopicDescribeCommand implements Callable<Integer> {
             if (compaction != null) {
                 row.put("compaction", compaction);
             }
+            JsonNode tiers = described.tiers().get(partition.partition());
+            if (tiers != null) {
+                row.put("tiers", tiers);
+            }
             partitions.add(row);
         }
         var json = new LinkedHashMap<String, Object>();
@@ -240,7 +262,9 @@ final class TopicDescribeCommand implements Callable<Integer> {
                     "settings", described.settings().isEmpty() ? "defaults" : described.settings());
         }
         if (!described.silence().isEmpty()) {
-            head.put("compaction", "unknown. " + described.silence());
+            head.put(
+                    isTiered(described.settings()) ? "sizes" : "compaction",
+                    "unknown. " + described.silence());
         }
         Output.lines(head);
         if (!effective.isEmpty()) {
@@ -259,6 +283,9 @@ final class TopicDescribeCommand implements Callable<Integer> {
         if (isCompacted) {
             header.addAll(CompactionCells.HEADER);
         }
+        if (!described.tiers().isEmpty()) {
+            header.addAll(List.of("LOCAL", "REMOTE"));
+        }
         var rows = new ArrayList<List<String>>();
         for (TopicPartitionInfo partition : topic.partitions()) {
             var id = new TopicPartition(topic.name(), partition.partition());
@@ -271,6 +298,10 @@ final class TopicDescribeCommand implements Callable<Integer> {
             row.add(offset(described.ends(), id));
             if (isCompacted) {
                 row.addAll(CompactionCells.of(described.compaction().get(partition.partition())));
+            }
+            if (!described.tiers().isEmpty()) {
+                JsonNode tiers = described.tiers().get(partition.partition());
+                row.addAll(List.of(size(tiers, "local_bytes"), size(tiers, "remote_bytes")));
             }
             rows.add(row);
         }
@@ -289,6 +320,12 @@ final class TopicDescribeCommand implements Callable<Integer> {
     private static String offset(Map<TopicPartition, Long> offsets, TopicPartition partition) {
         Long offset = offsets.get(partition);
         return offset == null ? "?" : offset.toString();
+    }
+
+    private static String size(@Nullable JsonNode tiers, String field) {
+        return tiers != null && tiers.path(field).isNumber()
+                ? Units.size(tiers.path(field).asLong())
+                : "?";
     }
 
     private static String ids(List<Node> nodes) {

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -45,10 +46,18 @@ record TopicEffects(Admin admin, TopicDescription topic) {
 
     List<Effect> ofDeletion(TargetCluster cluster) {
         List<Effect> effects =
-                new ArrayList<>(List.of(Effect.ofTopicDeletion(topic.name(), records(null))));
+                new ArrayList<>(
+                        List.of(
+                                Effect.ofTopicDeletion(
+                                        topic.name(), records(AdminView::endOffsets))));
         Long bytes = Overviews.sizes(admin, List.of(topic)).get(topic.name());
         if (bytes != null) {
             effects.add(Effect.note("Its replicas use " + Units.size(bytes) + " of disk."));
+        }
+        if (Boolean.parseBoolean(
+                AdminView.topicSettings(admin, topic.name())
+                        .get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG))) {
+            effects.add(Effect.note("Its records in object storage are deleted too."));
         }
         effects.addAll(readers());
         effects.addAll(schemas(cluster));
@@ -94,7 +103,14 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                     effects.add(
                             Effect.ofExpiry(
                                     topic.name(),
-                                    records(Math.max(0, nowMs - Long.parseLong(after)))));
+                                    records((view, online) ->
+                                            view.offsetsAt(
+                                                    online,
+                                                    Math.max(0, nowMs - Long.parseLong(after))))));
+                } else if (name.equals(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG)) {
+                    effects.add(
+                            Effect.ofRemoteRecords(
+                                    topic.name(), records(AdminView::localStartOffsets)));
                 }
                 effects.addAll(readers());
             }
@@ -183,9 +199,10 @@ record TopicEffects(Admin admin, TopicDescription topic) {
     }
 
     /**
-     * @param beforeMs null for all records
+     * @param limits finds the offsets before which records are counted
      */
-    private List<@Nullable Long> records(@Nullable Long beforeMs) {
+    private List<@Nullable Long> records(
+            BiFunction<AdminView, List<PlannedPartition>, Map<PlannedPartition, Long>> limits) {
         List<PlannedPartition> online =
                 topic.partitions().stream()
                         .filter(each -> each.leader() != null && !each.leader().isEmpty())
@@ -193,8 +210,7 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                         .toList();
         var view = new AdminView(admin, false);
         Map<PlannedPartition, Long> starts = view.startOffsets(online);
-        Map<PlannedPartition, Long> ends =
-                beforeMs == null ? view.endOffsets(online) : view.offsetsAt(online, beforeMs);
+        Map<PlannedPartition, Long> ends = limits.apply(view, online);
         List<@Nullable Long> counts = new ArrayList<>();
         for (int number = 0; number < topic.partitions().size(); number++) {
             Long start = starts.get(new PlannedPartition(topic.name(), number));

@@ -7,6 +7,7 @@ import io.taffrail.broker.queue.api.QueueHandlers;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.store.LogDirStore;
+import io.taffrail.broker.tier.Tiering;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.memory.SharedPool;
@@ -53,6 +54,7 @@ public final class BrokerHandlers {
             int nodeId,
             Partitions partitions,
             Queues queues,
+            Tiering tiering,
             LogDirStore store,
             ReplicationThrottle throttle,
             ControllerLink link,
@@ -89,6 +91,7 @@ public final class BrokerHandlers {
         handlers.add(new BrokerCountersHandler(partitions, store::directories, clock));
         handlers.add(new BrokerStatsHandler(partitions, requests));
         handlers.add(new BrokerCompactionHandler(partitions, Partition::compaction, compactor));
+        handlers.add(new BrokerTieringHandler(partitions, tiering, clock));
         handlers.add(new PartitionStatusHandler(partitions));
         handlers.add(new ExportMetadataHandler(link, configs));
         handlers.add(new ImportMetadataHandler(link));

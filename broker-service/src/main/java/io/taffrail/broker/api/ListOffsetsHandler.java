@@ -7,6 +7,7 @@ import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.read.TimestampOffset;
 import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.broker.tier.RemoteStorageException;
+import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.broker.tier.Upload;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.TierImage;
@@ -15,6 +16,7 @@ import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.wire.ErrorDetail;
+import io.taffrail.protocol.wire.EstimatedLookup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +81,7 @@ final class ListOffsetsHandler implements ApiHandler {
                                 partitionResponse,
                                 topic.name(),
                                 requested,
-                                request.isolationLevel(),
+                                request,
                                 exchange.version()));
             }
         }
@@ -99,7 +101,7 @@ final class ListOffsetsHandler implements ApiHandler {
             ListOffsetsPartitionResponse partitionResponse,
             String topic,
             ListOffsetsPartition requested,
-            byte isolationLevel,
+            ListOffsetsRequestData request,
             short version) {
         Partition partition = partitions.find(topic, requested.partitionIndex());
         if (partition == null) {
@@ -113,7 +115,9 @@ final class ListOffsetsHandler implements ApiHandler {
             return CompletableFuture.completedFuture(null);
         }
         return RemoteLookup.run(
-                        partition, view -> lookUp(partition, view, requested, isolationLevel))
+                        partition,
+                        request.timeoutMs(),
+                        view -> lookUp(partition, view, requested, request))
                 .handle((found, failure) -> {
                     if (failure == null) {
                         partitionResponse
@@ -127,9 +131,10 @@ final class ListOffsetsHandler implements ApiHandler {
                     } else {
                         partitionResponse.setErrorCode(RemoteLookup.error(failure).code());
                         if (version >= TAGGED_FIELDS_FROM
-                                && failure instanceof RemoteStorageException remote) {
+                                && (failure instanceof RemoteStorageException
+                                        || failure instanceof NotLoadedException)) {
                             ErrorDetail.addTo(
-                                    partitionResponse, String.valueOf(remote.getMessage()));
+                                    partitionResponse, String.valueOf(failure.getMessage()));
                         }
                     }
                     return null;
@@ -140,10 +145,10 @@ final class ListOffsetsHandler implements ApiHandler {
             Partition partition,
             PartitionView view,
             ListOffsetsPartition requested,
-            byte isolationLevel)
+            ListOffsetsRequestData request)
             throws IOException {
         ListOffsetsPartitionResponse found = unknown(requested);
-        return found.setErrorCode(fill(found, partition, view, requested, isolationLevel).code());
+        return found.setErrorCode(fill(found, partition, view, requested, request).code());
     }
 
     /** Both errors are retriable, but older clients know only the older code. */
@@ -158,7 +163,7 @@ final class ListOffsetsHandler implements ApiHandler {
             Partition partition,
             PartitionView view,
             ListOffsetsPartition requested,
-            byte isolationLevel)
+            ListOffsetsRequestData request)
             throws IOException {
         Errors leaderError = PartitionRead.checkLeader(view, requested.currentLeaderEpoch());
         if (leaderError != Errors.NONE) {
@@ -167,7 +172,9 @@ final class ListOffsetsHandler implements ApiHandler {
         LogView log = view.log();
         TierImage tier = view.tier();
         long latest =
-                isolationLevel == READ_COMMITTED ? view.lastStableOffset() : view.highWatermark();
+                request.isolationLevel() == READ_COMMITTED
+                        ? view.lastStableOffset()
+                        : view.highWatermark();
         try {
             long timestamp = requested.timestamp();
             if (!view.isHighWatermarkCurrent()
@@ -186,7 +193,12 @@ final class ListOffsetsHandler implements ApiHandler {
             } else if (timestamp == MAX_TIMESTAMP) {
                 found(partitionResponse, view.records().maxTimestamp(), latest);
             } else if (timestamp >= 0) {
-                found(partitionResponse, view.records().lookupByTimestamp(timestamp), latest);
+                found(
+                        partitionResponse,
+                        view.records() instanceof TieredLog tiered && EstimatedLookup.isIn(request)
+                                ? tiered.estimateByTimestamp(timestamp)
+                                : view.records().lookupByTimestamp(timestamp),
+                        latest);
             } else if (timestamp == LATEST_TIERED) {
                 if (!tier.isEmpty()) {
                     partitionResponse

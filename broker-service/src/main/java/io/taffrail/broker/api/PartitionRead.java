@@ -215,7 +215,9 @@ final class PartitionRead {
         } catch (NotLoadedException e) {
             // Without a high watermark, so that no reader takes it for the end. The download wakes
             // the fetch.
-            return empty(requested);
+            PartitionData pending = empty(requested);
+            ErrorDetail.addTo(pending, String.valueOf(e.getMessage()));
+            return pending;
         } catch (RemoteStorageException e) {
             isStoreUnavailable = !e.isPermanent();
             ErrorDetail.addTo(data, String.valueOf(e.getMessage()));

@@ -18,11 +18,13 @@ final class RemoteLookup<T> {
     }
 
     private final Partition partition;
+    private final long waitMs;
     private final Lookup<T> lookup;
     private final CompletableFuture<T> done = new CompletableFuture<>();
 
-    private RemoteLookup(Partition partition, Lookup<T> lookup) {
+    private RemoteLookup(Partition partition, long waitMs, Lookup<T> lookup) {
         this.partition = partition;
+        this.waitMs = waitMs;
         this.lookup = lookup;
     }
 
@@ -30,7 +32,15 @@ final class RemoteLookup<T> {
      * Opens the log if necessary. Completes on any thread, and fails with an {@link IOException}.
      */
     static <T> CompletableFuture<T> run(Partition partition, Lookup<T> lookup) {
-        var running = new RemoteLookup<>(partition, lookup);
+        return run(partition, 0, lookup);
+    }
+
+    /**
+     * @param timeoutMs how long the client wants to wait for downloads; 0 if it has not said
+     */
+    static <T> CompletableFuture<T> run(Partition partition, long timeoutMs, Lookup<T> lookup) {
+        long waitMs = timeoutMs > 0 ? Math.min(timeoutMs, WAIT_MS_MAX) : WAIT_MS_MAX;
+        var running = new RemoteLookup<>(partition, waitMs, lookup);
         running.attempt(true);
         return running.done;
     }
@@ -60,7 +70,7 @@ final class RemoteLookup<T> {
             done.complete(lookup.in(view));
         } catch (NotLoadedException e) {
             if (isFirst) {
-                partition.loop().schedule(WAIT_MS_MAX, () -> done.completeExceptionally(e));
+                partition.loop().schedule(waitMs, () -> done.completeExceptionally(e));
             }
             // Through the loop, which has then applied the metadata that a missing object
             // refreshed.

@@ -45,6 +45,7 @@ final class BrokerScrape implements MultiCollector {
             Detail detail = limit.detail(reading.topics(), reading.partitions().size());
             BrokerSeries.write(exposition, running, reading, detail);
             CompactionSeries.write(exposition, running.compactorActivity(), reading, detail);
+            TierSeries.write(exposition, running, detail);
             TransactionSeries.write(exposition, reading, clock.nowMs());
             QueueSeries.write(exposition, running.queues(), detail, clock.nowMs());
             KafkaNames.write(exposition, running, reading, requests, detail);

@@ -9,6 +9,7 @@ import io.taffrail.broker.queue.state.Snapshot;
 import io.taffrail.broker.queue.state.Totals;
 import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.broker.tier.NotLoadedException;
+import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.QueueCounts;
@@ -55,6 +56,10 @@ final class Queue {
 
     private long fetchedMs;
     private long downloadingSinceMs = NEVER;
+
+    /** Why the last scan could not get its records from object storage. */
+    private @Nullable Rejection remoteFailure;
+
     private int purgeThreshold;
     private boolean isWatching;
     private boolean isScanning;
@@ -146,6 +151,9 @@ final class Queue {
             return;
         }
         isScanning = false;
+        if (!waiting.isEmpty()) {
+            remoteFailure = null;
+        }
         while (!waiting.isEmpty() && serve(waiting.element())) {
             waiting.remove();
         }
@@ -245,12 +253,23 @@ final class Queue {
             purgeThreshold = 2 * waiting.size();
         }
         Rejection failure = writes.failure();
-        if (failure != null && !fetch.isFromMember && fetch.options.recordsMax() > 0) {
+        if (failure != null && isOneShot(fetch)) {
             fetch.fail(key, failure);
         }
         waiting.add(fetch);
-        afterScan.add(visited);
+        afterScan.add(() -> {
+            // An empty result would mean that the queue has no records.
+            if (remoteFailure != null && isOneShot(fetch) && fetch.remaining() != null) {
+                fetch.fail(key, remoteFailure);
+            }
+            visited.run();
+        });
         step();
+    }
+
+    /** A gateway's receive. The other fetches can wait for a failure to end. */
+    private static boolean isOneShot(QueueFetch fetch) {
+        return !fetch.isFromMember && fetch.options.recordsMax() > 0;
     }
 
     /** Returns false if the fetch must keep waiting. */
@@ -286,11 +305,17 @@ final class Queue {
             }
         } catch (NotLoadedException e) {
             if (delivery == null || delivery.regions().isEmpty()) {
-                return awaitDownload();
+                remoteFailure = onUnreadable(e);
+                return awaitDownload(e);
             }
         } catch (IOException e) {
             Rejection error = onUnreadable(e);
             if (delivery == null || delivery.regions().isEmpty()) {
+                remoteFailure = e instanceof RemoteStorageException ? error : null;
+                // Kafka's consumer would retry without a backoff. The timer retries instead.
+                if (e instanceof RemoteStorageException remote && !remote.isPermanent()) {
+                    return false;
+                }
                 fetch.fail(key, error);
                 return true;
             }
@@ -311,9 +336,12 @@ final class Queue {
     /**
      * The download wakes the queue. For a short time, even fetches that want no wait stay for it.
      */
-    private boolean awaitDownload() {
+    private boolean awaitDownload(NotLoadedException download) {
         long nowMs = ports.stopwatchMs();
-        downloadingSinceMs = downloadingSinceMs == NEVER ? nowMs : downloadingSinceMs;
+        if (downloadingSinceMs == NEVER) {
+            downloadingSinceMs = nowMs;
+            download.whenSettled(() -> partition.loop().execute(() -> downloadingSinceMs = NEVER));
+        }
         isScanning = nowMs - downloadingSinceMs < TIMER_MS_MAX;
         return false;
     }
@@ -321,7 +349,9 @@ final class Queue {
     Rejection onUnreadable(IOException e) {
         partition.onUnreadable(e);
         return new Rejection(
-                ErrorCode.KAFKA_STORAGE_ERROR,
+                e instanceof RemoteStorageException remote && remote.isPermanent()
+                        ? ErrorCode.CORRUPT_MESSAGE
+                        : ErrorCode.KAFKA_STORAGE_ERROR,
                 partition.id() + " cannot be read: " + e.getMessage());
     }
 
@@ -381,6 +411,7 @@ final class Queue {
                                     view.startOffset(),
                                     view.highWatermark()));
         }
+        remoteFailure = null;
         state.close();
         state =
                 restored(
@@ -418,6 +449,9 @@ final class Queue {
     }
 
     private @Nullable String problem() {
+        if (remoteFailure != null && !isScanning) {
+            return remoteFailure.message();
+        }
         boolean isStalled =
                 state.ready() == 0
                         && state.frontier() < QueueScan.endOffset(view, state.settings())

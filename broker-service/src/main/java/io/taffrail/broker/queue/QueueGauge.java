@@ -3,6 +3,8 @@ package io.taffrail.broker.queue;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.queue.state.SharePartition;
 import io.taffrail.broker.storage.read.TimestampOffset;
+import io.taffrail.broker.tier.RemoteStorageException;
+import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.protocol.wire.QueueCounts;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -13,30 +15,54 @@ final class QueueGauge {
     private long oldestOffset = -1;
     private long oldestMs = -1;
 
+    /** Reading a missing or corrupt object again would download it every second. */
+    private long unreadableOffset = -1;
+
+    /** Where the delayed records began at the last successful lookup. */
+    private long dueEnd;
+
     QueueCounts counts(Queue queue, long wallMs, @Nullable String problem) {
         PartitionView view = queue.view();
         SharePartition state = queue.state();
         long endOffset = QueueScan.endOffset(view, state.settings());
-        long dueEnd = endOffset;
+        if ((oldestOffset != state.startOffset() || oldestMs < 0)
+                && unreadableOffset != state.startOffset()) {
+            findOldest(queue, endOffset);
+        }
+        long delayMs = state.settings().delayMs();
         try {
-            if (oldestOffset != state.startOffset() || oldestMs < 0) {
-                // Otherwise a transaction marker would count as the oldest record.
-                queue.scan().skipEmptyBatches();
-                var cursor = new BatchCursor(view.records(), endOffset);
-                oldestOffset = state.startOffset();
-                oldestMs =
-                        cursor.moveTo(oldestOffset) && !cursor.header.isControl()
-                                ? cursor.header.maxTimestamp()
-                                : -1;
-            }
-            long delayMs = state.settings().delayMs();
-            TimestampOffset young =
-                    delayMs == 0 ? null : view.records().lookupByTimestamp(wallMs - delayMs);
+            TimestampOffset young = delayMs == 0 ? null : firstNotOlder(view, wallMs - delayMs);
             dueEnd = young == null ? endOffset : young.offset();
         } catch (IOException e) {
             queue.partition.onUnreadable(e);
-            oldestMs = -1;
+            dueEnd = Math.max(dueEnd, state.startOffset());
         }
         return state.counts(view.leaderEpoch(), dueEnd, endOffset, oldestMs, problem);
+    }
+
+    /** A count is not worth a download. */
+    private static @Nullable TimestampOffset firstNotOlder(PartitionView view, long timestamp)
+            throws IOException {
+        return view.records() instanceof TieredLog tiered
+                ? tiered.estimateByTimestamp(timestamp)
+                : view.log().lookupByTimestamp(timestamp);
+    }
+
+    private void findOldest(Queue queue, long endOffset) {
+        oldestMs = -1;
+        try {
+            // Otherwise a transaction marker would count as the oldest record.
+            queue.scan().skipEmptyBatches();
+            var cursor = new BatchCursor(queue.view().records(), endOffset);
+            oldestOffset = queue.state().startOffset();
+            if (cursor.moveTo(oldestOffset) && !cursor.header.isControl()) {
+                oldestMs = cursor.header.maxTimestamp();
+            }
+        } catch (IOException e) {
+            queue.partition.onUnreadable(e);
+            if (e instanceof RemoteStorageException remote && remote.isPermanent()) {
+                unreadableOffset = queue.state().startOffset();
+            }
+        }
     }
 }

@@ -134,7 +134,9 @@ final class Downloads {
     /** Counts and logs a failure that a reader has met. Clients retry many times per second. */
     RemoteStorageException reported(String partition, RemoteStorageException failure) {
         if (failure.isPermanent()) {
-            counters.onUnreadable();
+            counters.onUnreadable(
+                    new TierCounters.Unreadable(
+                            partition + ": " + failure.getMessage(), clock.nanoTime()));
         }
         long last = loggedMs.get();
         long nowMs = clock.nowMs();

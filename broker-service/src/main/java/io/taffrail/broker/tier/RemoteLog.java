@@ -138,6 +138,19 @@ public record RemoteLog(RemotePartition partition, TierImage tier) {
         return null;
     }
 
+    /** The first block that has at least that timestamp, or null. */
+    @Nullable Extent firstBlockNotOlder(long timestamp) throws IOException {
+        for (Extent extent : tier.maxTimestamp() < timestamp ? List.<Extent>of() : extents()) {
+            for (Extent block :
+                    extent.maxTimestamp() < timestamp ? List.<Extent>of() : blocksOf(extent)) {
+                if (block.maxTimestamp() >= timestamp) {
+                    return block;
+                }
+            }
+        }
+        return null;
+    }
+
     /** The largest timestamp of the records that are not deleted, if it exceeds the given one. */
     long maxTimestampAbove(long timestamp) throws IOException {
         return tier.maxTimestamp() <= timestamp ? timestamp : largest(extents(), timestamp);

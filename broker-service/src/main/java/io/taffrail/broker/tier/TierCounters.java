@@ -3,6 +3,7 @@ package io.taffrail.broker.tier;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.jspecify.annotations.Nullable;
 
 /** A broker's use of the object store since startup. Thread-safe. */
 public final class TierCounters {
@@ -23,6 +24,10 @@ public final class TierCounters {
     private final AtomicLong uploadedBytes = new AtomicLong();
     private final AtomicLong downloadedBytes = new AtomicLong();
     private final AtomicLong unreadable = new AtomicLong();
+    private volatile @Nullable Unreadable lastUnreadable;
+
+    /** A read that has met a missing or corrupt object. */
+    public record Unreadable(String message, long atNs) {}
 
     void onRequest(Request kind) {
         requests.incrementAndGet(kind.ordinal());
@@ -40,7 +45,8 @@ public final class TierCounters {
         downloadedBytes.addAndGet(bytes);
     }
 
-    void onUnreadable() {
+    void onUnreadable(Unreadable read) {
+        lastUnreadable = read;
         unreadable.incrementAndGet();
     }
 
@@ -63,5 +69,9 @@ public final class TierCounters {
     /** The reads that failed because an object is missing or corrupt. */
     public long unreadable() {
         return unreadable.get();
+    }
+
+    public @Nullable Unreadable lastUnreadable() {
+        return lastUnreadable;
     }
 }

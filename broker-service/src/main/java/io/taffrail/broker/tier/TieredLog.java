@@ -107,6 +107,15 @@ public record TieredLog(LogView local, RemoteLog remote) implements ReadableLog 
         return found != null ? found : local.lookupByTimestamp(timestamp);
     }
 
+    /** Downloads no records: for one that is not local, it returns the start of its block. */
+    public @Nullable TimestampOffset estimateByTimestamp(long timestamp) throws IOException {
+        Extent block = isLocal(logStartOffset()) ? null : remote.firstBlockNotOlder(timestamp);
+        return block == null || block.startOffset() >= local.logStartOffset()
+                ? local.lookupByTimestamp(timestamp)
+                : new TimestampOffset(
+                        Math.max(block.startOffset(), logStartOffset()), timestamp, -1);
+    }
+
     @Override
     public @Nullable TimestampOffset maxTimestamp() throws IOException {
         TimestampOffset newest = local.maxTimestamp();

@@ -1,6 +1,7 @@
 package io.taffrail.cli.sql;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.ExplainingConsumer;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.schema.SchemaDecoder;
@@ -25,12 +26,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -241,7 +240,6 @@ public final class KafkaTopics implements ReadableTopics {
         properties.put("fetch.max.bytes", FETCH_BYTES);
         properties.put("max.partition.fetch.bytes", FETCH_BYTES);
         properties.put("max.poll.records", 1 << 13);
-        return new KafkaConsumer<>(
-                properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        return new ExplainingConsumer(properties);
     }
 }

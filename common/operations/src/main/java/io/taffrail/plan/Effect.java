@@ -27,6 +27,7 @@ public record Effect(String text, boolean isLoss) {
 
     private static final int NAMES_MAX = 10;
     private static final long HOUR_MS = 3_600_000;
+    private static final String TIERING = "remote.storage.enable";
     private static final Pattern POLICY = Pattern.compile("(log\\.)?cleanup\\.policy");
     private static final Pattern LIMIT = Pattern.compile("(log\\.)?retention\\.(ms|bytes)");
 
@@ -55,13 +56,18 @@ public record Effect(String text, boolean isLoss) {
                 ? List.of(
                         change,
                         new Effect(
-                                "This change can delete existing records. They cannot be recovered.",
+                                name.equals(TIERING)
+                                        ? "This deletes the records that are only in object storage. They cannot be recovered."
+                                        : "This change can delete existing records. They cannot be recovered.",
                                 true))
                 : List.of(change);
     }
 
     /** Whether a topic keeps fewer records with the new value. */
     public static boolean mayDeleteRecords(String name, String before, String after) {
+        if (name.equals(TIERING)) {
+            return Boolean.parseBoolean(before) && !Boolean.parseBoolean(after);
+        }
         if (POLICY.matcher(name).matches()) {
             return Stream.of("delete", "compact")
                     .anyMatch(each -> after.contains(each) && !before.contains(each));
@@ -88,6 +94,13 @@ public record Effect(String text, boolean isLoss) {
     public static Effect ofExpiry(String topic, List<@Nullable Long> records) {
         return note(
                 "Older than the new retention in %s now: %s.".formatted(topic, records(records)));
+    }
+
+    /**
+     * @param records as in {@link #ofTopicDeletion}
+     */
+    public static Effect ofRemoteRecords(String topic, List<@Nullable Long> records) {
+        return note("Only in object storage in %s now: %s.".formatted(topic, records(records)));
     }
 
     public static Effect ofGroupDeletion(String group, Map<PlannedPartition, Long> offsets) {

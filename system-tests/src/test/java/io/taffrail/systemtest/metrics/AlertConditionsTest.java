@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.systemtest.FreePorts;
 import io.taffrail.systemtest.FullMemory;
+import io.taffrail.systemtest.Node;
 import io.taffrail.systemtest.NodeProcess;
 import io.taffrail.systemtest.Program;
 import io.taffrail.systemtest.ScriptedMirror;
@@ -42,9 +43,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -81,11 +84,13 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class AlertConditionsTest {
 
-    /** The only changes to the shipped rules: these two conditions take an hour. */
+    /** The only changes to the shipped rules: these conditions take up to an hour. */
     private static final Map<String, String> SHORTENED =
             Map.of(
                     "taffrail_transactions_oldest_seconds > 3600",
                     "taffrail_transactions_oldest_seconds > 10",
+                    "taffrail_upload_lag_seconds > 300",
+                    "taffrail_upload_lag_seconds > 3",
                     "taffrail_compaction_due_bytes[1h]) > 1000000000",
                     "taffrail_compaction_due_bytes[20s]) > 10000");
 
@@ -190,6 +195,65 @@ class AlertConditionsTest {
                     "ssl.keystore.location=" + files.resolve("node.pem"));
             try (var scraping = scrape("expiry", List.of("127.0.0.1:" + other.httpPort()))) {
                 awaitActive(scraping, () -> {}, "CertificateExpires");
+            }
+        }
+    }
+
+    @Test
+    @Order(2)
+    void anObjectStoreThatFails() throws Exception {
+        Path files = Files.createDirectory(directory.resolve("tiering"));
+        Path store = Files.createDirectory(files.resolve("store"));
+        try (var other = new NodeProcess(files)) {
+            other.start(
+                    "taffrail.storage.url=file://" + store,
+                    "remote.log.manager.task.interval.ms=500",
+                    "log.retention.check.interval.ms=500");
+            String topic = other.httpUrl() + "/topics/tiered/records";
+            try (var scraping = scrape("store", List.of("127.0.0.1:" + other.httpPort()));
+                    var admin =
+                            Admin.create(Map.of("bootstrap.servers", other.bootstrapServers()))) {
+                admin.createTopics(
+                                List.of(
+                                        new NewTopic("tiered", 1, (short) 1)
+                                                .configs(
+                                                        Map.of(
+                                                                "remote.storage.enable",
+                                                                "true",
+                                                                "local.retention.ms",
+                                                                "1"))))
+                        .all()
+                        .get();
+                Program.shell("curl -s -d first " + topic);
+                var local = Map.of(new TopicPartition("tiered", 0), OffsetSpec.earliestLocal());
+                soon().until(() ->
+                        admin.listOffsets(local).all().get().values().iterator().next().offset()
+                                > 0);
+                Path objects = store.resolve(admin.describeCluster().clusterId().get());
+
+                Node.deleteAll(objects.resolve("topics"));
+                Program.shell("curl -s -d second " + topic);
+                Files.createFile(objects.resolve("brokers/1_" + new UUID(1, 1) + "_1_500_0"));
+                awaitActive(
+                        scraping,
+                        () -> Program.shell("curl -s '" + topic + "?from=earliest'"),
+                        "ObjectUnreadable",
+                        "TieringFails",
+                        "UploadsBehind",
+                        "StoreShared");
+                String overview = "curl -s " + other.httpUrl() + "/ui/v1/overview";
+                soon().untilAsserted(() ->
+                        assertThat(Program.shell(overview).output())
+                                .contains(
+                                        "has found a missing or corrupt object",
+                                        "cannot tier 1 partition",
+                                        "shares its objects with a copy"));
+
+                Files.move(store, files.resolve("away"));
+                awaitActive(scraping, () -> {}, "StoreUnavailable");
+                soon().untilAsserted(() ->
+                        assertThat(Program.shell(overview).output())
+                                .contains("cannot use the object store"));
             }
         }
     }

@@ -63,13 +63,17 @@ class ScrapesTest {
 
     @BeforeAll
     static void start() throws Exception {
+        String store =
+                "--taffrail.storage.url=file://"
+                        + Files.createDirectory(directory.resolve("store"));
         services =
                 new ServicesInProcess(
                                 directory.resolve("services"),
                                 "--taffrail.controller.broker-defaults" + ONE_COPY)
-                        .broker("--taffrail.broker.kafka" + ONE_COPY)
+                        .broker("--taffrail.broker.kafka" + ONE_COPY, store)
                         .broker(
                                 "--taffrail.broker.kafka" + ONE_COPY,
+                                store,
                                 "--taffrail.metrics.partitions-max=6")
                         .gateway(
                                 "--taffrail.gateway.broker-properties" + ONE_COPY,
@@ -77,7 +81,14 @@ class ScrapesTest {
                                 "--taffrail.gateway.canary=true");
         addresses = new ArrayList<>(services.httpAddresses());
         String alone = "127.0.0.1:" + Node.shared().httpPort();
-        services.admin().close();
+        try (Admin admin = services.admin()) {
+            admin.createTopics(
+                            List.of(
+                                    new NewTopic("tiered", 1, (short) 1)
+                                            .configs(Map.of("remote.storage.enable", "true"))))
+                    .all()
+                    .get();
+        }
         use(services.bootstrapServers(), 2);
         useQueue(services.bootstrapServers());
         Program backup =

@@ -193,6 +193,7 @@ final class ApiRules {
         rules.put(ApiCatalog.BROKER_COUNTERS, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.BROKER_STATS, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.BROKER_COMPACTION, ExtensionApiRules::brokerCompaction);
+        rules.put(ApiCatalog.BROKER_TIERING, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.REJECTED_WRITES, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.GROUP_REBALANCES, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.PARTITION_STATUS, ExtensionApiRules::partitionStatus);

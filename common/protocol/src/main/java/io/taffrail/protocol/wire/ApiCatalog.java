@@ -70,6 +70,9 @@ public final class ApiCatalog {
     /** Commits uploads to object storage, and the start offsets of tiered partitions. */
     public static final short CHANGE_TIERS = 20_016;
 
+    /** A broker's problems with object storage. */
+    public static final short BROKER_TIERING = 20_017;
+
     /** Settles, describes, resets or redrives the records of a share group. */
     public static final short QUEUE_COMMAND = 20_020;
 
@@ -166,6 +169,12 @@ public final class ApiCatalog {
                 ReportReplicasRequest.class,
                 ReportReplicasResponse.class);
         add(apis, CHANGE_TIERS, "ChangeTiers", ChangeTiersRequest.class, ChangeTiersResponse.class);
+        add(
+                apis,
+                BROKER_TIERING,
+                "BrokerTiering",
+                BrokerTieringRequest.class,
+                BrokerTieringResponse.class);
         add(apis, STRAY_LOGS, "StrayLogs", StrayLogsRequest.class, StrayLogsResponse.class);
         add(
                 apis,

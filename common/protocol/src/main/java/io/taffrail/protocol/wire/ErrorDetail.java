@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The message for a partition's error in a Fetch or ListOffsets response, which have no field for
- * one. It is a tagged field, which Kafka's clients ignore.
+ * one. It is a tagged field, which Kafka's clients ignore. In a Fetch response without an error, it
+ * means that the records are being downloaded.
  */
 public final class ErrorDetail {
     private static final int TAG = 10_000;

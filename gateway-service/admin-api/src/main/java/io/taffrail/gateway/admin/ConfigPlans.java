@@ -8,6 +8,7 @@ import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -271,6 +272,9 @@ final class ConfigPlans {
                                 topic.name(),
                                 cluster.use().recordsOlderThan(List.of(topic), retentionMs)));
             }
+        }
+        if (change.name().equals(TierConfigs.ENABLE)) {
+            effects.add(Effect.ofRemoteRecords(topic.name(), cluster.use().remoteRecords(topic)));
         }
         effects.addAll(cluster.use().readers(cluster, topic.name()).effects());
         return effects;

@@ -6,15 +6,23 @@ import io.taffrail.gateway.admin.Resources.Listing;
 import io.taffrail.gateway.admin.Resources.Partition;
 import io.taffrail.gateway.admin.Resources.PartitionOffsets;
 import io.taffrail.gateway.admin.Resources.Replica;
+import io.taffrail.gateway.clusterclient.BrokerProbe;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.CompactedLogs;
 import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.kernel.config.TierConfigs;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.BrokerCompaction.Log;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -45,12 +53,13 @@ public final class PartitionsController {
         TopicImage topic = cluster.topic(clusterId, name);
         var addresses = Addresses.of(request, clusterId);
         Map<Integer, Log> compacted = compacted(topic);
+        Map<Integer, Resources.Tiers> tiers = tiers(topic);
         return new Listing<>(
                 "KafkaPartitionList",
                 addresses.list("topics", name, "partitions"),
                 topic.partitions().stream()
                         .map(partition ->
-                                resource(partition, name, clusterId, addresses, compacted))
+                                resource(partition, name, clusterId, addresses, compacted, tiers))
                         .toList());
     }
 
@@ -61,12 +70,43 @@ public final class PartitionsController {
             @PathVariable("topic") String name,
             @PathVariable("partition") int number) {
         PartitionImage partition = cluster.partition(clusterId, name, number);
+        TopicImage topic = cluster.topic(clusterId, name);
         return resource(
                 partition,
                 name,
                 clusterId,
                 Addresses.of(request, clusterId),
-                compacted(cluster.topic(clusterId, name)));
+                compacted(topic),
+                tiers(topic));
+    }
+
+    private Map<Integer, Resources.Tiers> tiers(TopicImage topic) {
+        MetadataImage image = cluster.image();
+        if (!TierConfigs.isTiered(image, topic.name())) {
+            return Map.of();
+        }
+        Map<Integer, CompletableFuture<CallResult<BrokerProbe.Storage>>> leaders = new HashMap<>();
+        topic.partitions()
+                .forEach(
+                        each -> leaders.computeIfAbsent(each.leader(), cluster.brokers()::storage));
+        Map<Integer, Resources.Tiers> tiers = new HashMap<>();
+        for (PartitionImage each : topic.partitions()) {
+            TierImage tier = image.tier(topic.id(), each.partition());
+            Long localBytes =
+                    Objects.requireNonNull(leaders.get(each.leader())).join()
+                                    instanceof CallResult.Success<BrokerProbe.Storage>(var storage)
+                            ? storage.logBytes()
+                                    .getOrDefault(
+                                            new TopicPartition(topic.name(), each.partition()), 0L)
+                            : null;
+            tiers.put(
+                    each.partition(),
+                    new Resources.Tiers(
+                            localBytes,
+                            tier.sizeBytes(),
+                            tier.isEmpty() ? null : tier.endOffset()));
+        }
+        return tiers;
     }
 
     private Map<Integer, Log> compacted(TopicImage topic) {
@@ -157,7 +197,8 @@ public final class PartitionsController {
             String topic,
             String clusterId,
             Addresses addresses,
-            Map<Integer, Log> compacted) {
+            Map<Integer, Log> compacted,
+            Map<Integer, Resources.Tiers> tiers) {
         int number = partition.partition();
         return new Partition(
                 "KafkaPartition",
@@ -176,7 +217,8 @@ public final class PartitionsController {
                         : null,
                 addresses.link("topics", topic, "partitions", number, "replicas"),
                 addresses.link("topics", topic, "partitions", number, "reassignment"),
-                Compaction.of(compacted.get(number)));
+                Compaction.of(compacted.get(number)),
+                tiers.get(number));
     }
 
     static Replica replica(

@@ -78,6 +78,7 @@ final class Resources {
      * A partition. Its leader is null while none is elected.
      *
      * @param compaction present only for a compacted topic whose leader reports it
+     * @param tiers present only for a tiered topic
      */
     record Partition(
             String kind,
@@ -88,7 +89,19 @@ final class Resources {
             @Nullable Link leader,
             Link replicas,
             Link reassignment,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Compaction compaction) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Compaction compaction,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Tiers tiers) {}
+
+    /**
+     * The sizes of a tiered partition. Records that are in both tiers count in both.
+     *
+     * @param localBytes on the leader's disk; null if the leader does not respond
+     * @param remoteEndOffset the offset after the last uploaded record; null if there is none
+     */
+    record Tiers(
+            @JsonProperty("local_bytes") @Nullable Long localBytes,
+            @JsonProperty("remote_bytes") long remoteBytes,
+            @JsonProperty("remote_end_offset") @Nullable Long remoteEndOffset) {}
 
     /**
      * The compaction progress of the leader's log, excluding the active segment.

@@ -129,6 +129,11 @@ public record TopicUse(
         return recordsBefore(topics, Math.max(0, clock.nowMs() - ageMs));
     }
 
+    /** As {@link #records}, for the offsets that are only in object storage. */
+    List<@Nullable Long> remoteRecords(TopicImage topic) {
+        return recordsBefore(List.of(topic), PartitionReader.EARLIEST_LOCAL);
+    }
+
     private List<@Nullable Long> recordsBefore(List<TopicImage> topics, long timestampMs) {
         // A request for an offline partition would wait for its timeout.
         List<TopicPartition> online = new ArrayList<>();

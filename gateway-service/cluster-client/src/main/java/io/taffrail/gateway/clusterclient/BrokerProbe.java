@@ -3,6 +3,7 @@ package io.taffrail.gateway.clusterclient;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
+import io.taffrail.protocol.wire.BrokerTieringResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
 import io.taffrail.protocol.wire.RejectedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
@@ -40,6 +41,9 @@ public interface BrokerProbe {
      */
     CompletableFuture<CallResult<BrokerCompaction>> compaction(
             int brokerId, @Nullable String topic);
+
+    /** The broker's problems with object storage. Older brokers do not support this request. */
+    CompletableFuture<CallResult<BrokerTieringResponse>> tiering(int brokerId);
 
     /**
      * The broker's JVM and request times. A broker of an older release does not report them.

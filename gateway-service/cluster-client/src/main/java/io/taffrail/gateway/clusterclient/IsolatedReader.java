@@ -44,6 +44,12 @@ record IsolatedReader(PartitionReader reader, Isolation isolation) implements Pa
     }
 
     @Override
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> estimatedOffsets(
+            Collection<TopicPartition> partitions, long timestampMs) {
+        return reader.estimatedOffsets(partitions, timestampMs);
+    }
+
+    @Override
     public PartitionReader of(Isolation other) {
         return other == isolation ? this : reader.of(other);
     }

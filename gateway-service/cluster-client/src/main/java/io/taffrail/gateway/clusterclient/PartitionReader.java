@@ -21,9 +21,14 @@ public interface PartitionReader {
     /** Kafka's timestamp for requesting the log end from {@link #offset}. */
     long LATEST = -1;
 
+    /** Kafka's timestamp for requesting the first offset on the leader's disk. */
+    long EARLIEST_LOCAL = -4;
+
     /**
      * Waits up to {@code maxWaitMs} for data at the offset, and reads whole batches, starting with
-     * the one that contains it. Use a {@link ReadCursor}, which interprets the result.
+     * the one that contains it. Use a {@link ReadCursor}, which interprets the result. Records that
+     * the leader could not download in that time cause an error for which {@link Read#isOfStorage}
+     * is true.
      */
     CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs);
@@ -60,6 +65,15 @@ public interface PartitionReader {
     default CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
         return ofEach(partitions, partition -> offset(partition, timestampMs, isolation));
+    }
+
+    /**
+     * As {@link #offsets} for all replicated records, but brokers download none. For a record that
+     * is only in object storage, the result is the start of its block.
+     */
+    default CompletableFuture<Map<TopicPartition, CallResult<Long>>> estimatedOffsets(
+            Collection<TopicPartition> partitions, long timestampMs) {
+        return offsets(partitions, timestampMs);
     }
 
     private static CompletableFuture<Map<TopicPartition, CallResult<Long>>> ofEach(

@@ -113,6 +113,11 @@ public sealed interface Read {
         return failure(why) instanceof NotAvailable;
     }
 
+    /** Whether the broker is still downloading the records, or its storage is failing. */
+    static boolean isOfStorage(Rejection why) {
+        return why.reason() == ErrorCode.KAFKA_STORAGE_ERROR;
+    }
+
     static Rejection corrupt(CorruptBatchException e) {
         return new Rejection(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
     }

@@ -79,6 +79,15 @@ public final class ReadCursor {
         return skipsDeleted ? result.thenCompose(this::skipDeleted) : result;
     }
 
+    /** Waits only for records that the leader is downloading, and not for new ones. */
+    public CompletableFuture<Read> readStored(int maxBytes, int downloadMs) {
+        return read(maxBytes, 0)
+                .thenCompose(read ->
+                        read instanceof Read.NotAvailable(Rejection why) && Read.isOfStorage(why)
+                                ? read(maxBytes, downloadMs)
+                                : CompletableFuture.completedFuture(read));
+    }
+
     private CompletableFuture<Read> skipDeleted(Read read) {
         if (!(read instanceof Read.OutOfRange)) {
             return CompletableFuture.completedFuture(read);

@@ -35,6 +35,9 @@ final class PullPolls {
     /** How long a poll waits to learn whether the previous response could be written. */
     private static final long RESPONSE_MS = 5_000;
 
+    /** How long a poll without records waits for object storage, however short its timeout is. */
+    private static final long DOWNLOAD_MS = 3_000;
+
     private final GroupServices services;
     private final String name;
     private final PullOptions options;
@@ -177,9 +180,11 @@ final class PullPolls {
                 }
                 requireConnected(isDisconnected);
                 long waitedMs = (services.clock().nanoTime() - beginNs) / 1_000_000;
-                long leftMs = timeoutMs - waitedMs;
+                boolean isStalled = accumulator.bytes() == 0 && reader.storageFailure() != null;
+                long leftMs = Math.max(timeoutMs, isStalled ? DOWNLOAD_MS : 0) - waitedMs;
                 boolean isEnough =
-                        accumulator.isFull() || accumulator.bytes() >= options.bytesMin();
+                        accumulator.isFull()
+                                || (!isStalled && accumulator.bytes() >= options.bytesMin());
                 if (isEnough || leftMs <= 0) {
                     break;
                 }
@@ -189,6 +194,10 @@ final class PullPolls {
             }
             if (accumulator.bytes() == 0) {
                 throwIfFailed(accumulator, source.get().isMember(), true);
+                // An empty result would mean that the consumer has caught up.
+                if (reader.storageFailure() instanceof Rejection why) {
+                    throw PullRejectedException.by(why);
+                }
             }
             lastBatch = ranges;
             isReturned = true;

@@ -59,6 +59,10 @@ final class PullReader {
     private final LongSupplier nanoTime;
     private final Map<TopicPartition, Probe> probes = new HashMap<>();
     private final Map<TopicPartition, Long> quietSinceNs = new HashMap<>();
+
+    /** The partitions whose next records exist, but have not arrived from object storage. */
+    private final Map<TopicPartition, Rejection> stalled = new HashMap<>();
+
     private final AtomicLong keepableBytes = new AtomicLong();
     private final Turns turns = new Turns();
 
@@ -95,6 +99,7 @@ final class PullReader {
                     Long position = positions.get(known.getKey());
                     return position == null || position != known.getValue().position();
                 });
+        stalled.keySet().retainAll(positions.keySet());
         long nowNs = nanoTime.getAsLong();
         quietSinceNs.values().removeIf(sinceNs -> nowNs - sinceNs >= RETRY_NS);
         keepableBytes.set(KEPT_BYTES_MAX);
@@ -183,8 +188,12 @@ final class PullReader {
                         cursor ->
                                 probed.filter(_ -> cursor.position() == probe.position())
                                         .orElseGet(() -> cursor.read(FETCH_BYTES, 0).join()));
+        stalled.remove(partition);
         if (failure == null) {
             return;
+        }
+        if (Read.isOfStorage(failure)) {
+            stalled.put(partition, failure);
         }
         if (failure.reason() == ErrorCode.OFFSET_OUT_OF_RANGE) {
             onOutOfRange.accept(partition);
@@ -192,6 +201,11 @@ final class PullReader {
             quietSinceNs.put(partition, nanoTime.getAsLong());
             accumulator.fail(partition, failure);
         }
+    }
+
+    /** Why the last round lacks records that exist, or null. */
+    @Nullable Rejection storageFailure() {
+        return stalled.values().stream().findAny().orElse(null);
     }
 
     /** Reads the records between two offsets again, without those that were deleted. */

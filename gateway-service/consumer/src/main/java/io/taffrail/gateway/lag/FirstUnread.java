@@ -2,23 +2,29 @@ package io.taffrail.gateway.lag;
 
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.LocalStarts;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +44,17 @@ public final class FirstUnread {
 
     private static final int CACHED_MAX = 20_000;
 
+    /** Few, because each occupies the cache that a broker has for consumers. */
+    private static final int CONCURRENT_DOWNLOADS = 2;
+
+    /** The rest of a block of object storage. */
+    private static final int DOWNLOAD_BYTES = 1 << 20;
+
+    private static final int DOWNLOAD_MS = 10_000;
+
+    /** How long a lookup waits for its downloads. They continue, and serve the next lookup. */
+    private static final long DOWNLOADS_AWAITED_MS = 750;
+
     /** The offsets that a group has not consumed. */
     record Range(TopicPartition partition, long startOffset, long endOffset) {}
 
@@ -56,13 +73,16 @@ public final class FirstUnread {
     }
 
     /** A recreated topic has other records at the same offsets. */
-    private record Key(UUID topicId, int partition, long offset) {}
+    record Key(UUID topicId, int partition, long offset) {}
 
     private record Search(Range range, Key key, Found known) {}
 
     private final PartitionReader reader;
     private final ClusterMetadata metadata;
     private final LinkedHashMap<Key, Found> cache = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final DownloadedTimes downloaded = new DownloadedTimes();
+    private final AtomicBoolean isDownloading = new AtomicBoolean();
 
     public FirstUnread(PartitionReader reader, ClusterMetadata metadata) {
         this.reader = reader.of(Isolation.COMMITTED);
@@ -80,6 +100,9 @@ public final class FirstUnread {
             }
             var key = new Key(topic.id(), range.partition.partition(), range.startOffset);
             Found cached = cached(key);
+            if (cached == null && downloaded.estimate(key) instanceof Found estimated) {
+                cached = store(key, estimated);
+            }
             Found known =
                     cached != null ? cached : store(key, Found.nothingBefore(range.startOffset));
             results.put(range, known);
@@ -90,23 +113,80 @@ public final class FirstUnread {
                 due.addFirst(new Search(range, key, known));
             }
         }
-        Queue<Search> selected = new ConcurrentLinkedQueue<>(due.stream().limit(readsMax).toList());
-        var readers = new CompletableFuture<?>[CONCURRENT_READS];
-        Arrays.setAll(readers, _ -> drain(selected, results));
-        return CompletableFuture.allOf(readers).thenApply(_ -> results);
+        List<TopicPartition> partitions = due.stream().map(each -> each.range.partition).toList();
+        return LocalStarts.of(reader, metadata.image(), partitions)
+                .thenCompose(starts -> {
+                    Queue<Search> local = new ConcurrentLinkedQueue<>();
+                    Queue<Search> remote = new ConcurrentLinkedQueue<>();
+                    Predicate<Search> isRemote =
+                            each -> starts.isRemote(each.range.partition, each.known.offset);
+                    due.stream().filter(isRemote.negate()).limit(readsMax).forEach(local::add);
+                    due.stream().filter(isRemote).limit(readsMax).forEach(remote::add);
+                    return drainAll(
+                                    local,
+                                    CONCURRENT_READS,
+                                    each -> read(each.range, each.known, 1),
+                                    results)
+                            .thenCombine(downloadAll(remote, results), (_, _) -> results);
+                });
     }
 
-    private CompletableFuture<Void> drain(Queue<Search> due, Map<Range, Found> results) {
+    /** One lookup downloads at a time, so that a slow store does not delay the others. */
+    private CompletableFuture<Boolean> downloadAll(Queue<Search> due, Map<Range, Found> results) {
+        if (due.isEmpty() || !isDownloading.compareAndSet(false, true)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        var awaited = new CompletableFuture<Boolean>();
+        var _ =
+                drainAll(due, CONCURRENT_DOWNLOADS, this::download, results)
+                        .whenComplete((_, _) -> {
+                            isDownloading.set(false);
+                            awaited.complete(true);
+                        });
+        return Scheduler.SYSTEM.completeAfter(DOWNLOADS_AWAITED_MS, awaited, false);
+    }
+
+    private CompletableFuture<Void> drainAll(
+            Queue<Search> due,
+            int concurrency,
+            Function<Search, CompletableFuture<Found>> read,
+            Map<Range, Found> results) {
+        var readers = new CompletableFuture<?>[concurrency];
+        Arrays.setAll(readers, _ -> drain(due, read, results));
+        return CompletableFuture.allOf(readers);
+    }
+
+    private CompletableFuture<Void> drain(
+            Queue<Search> due,
+            Function<Search, CompletableFuture<Found>> read,
+            Map<Range, Found> results) {
         Search search = due.poll();
         if (search == null) {
             return CompletableFuture.completedFuture(null);
         }
         // Asynchronous, or responses that are already complete would nest the calls.
-        return read(search.range, search.known, 1)
+        return read.apply(search)
                 .thenComposeAsync(found -> {
                     results.put(search.range, store(search.key, found));
-                    return drain(due, results);
+                    return drain(due, read, results);
                 });
+    }
+
+    /** Waits for the download. The broker may have evicted it before the next round. */
+    private CompletableFuture<Found> download(Search search) {
+        long offset = search.known.offset;
+        return new ReadCursor(reader, search.range.partition, offset)
+                .read(DOWNLOAD_BYTES, DOWNLOAD_MS)
+                .thenApplyAsync(read ->
+                        switch (read) {
+                            case Read.Records records -> {
+                                downloaded.add(search.key, records);
+                                yield first(records);
+                            }
+                            // Each round would download a corrupt object again.
+                            case Read.Failed _ -> new Found(offset, true, null);
+                            default -> search.known;
+                        });
     }
 
     private CompletableFuture<Found> read(Range range, Found known, int fetch) {

@@ -54,7 +54,9 @@ public final class Positions {
                 return CallResult.of(inOrder(partitions, known));
             }
             for (Rejection why : rejected.values()) {
-                if (attempt == ATTEMPTS_MAX || !Read.isRetriable(why)) {
+                // Each attempt has already waited for object storage.
+                boolean isLast = attempt == ATTEMPTS_MAX || (attempt > 1 && Read.isOfStorage(why));
+                if (isLast || !Read.isRetriable(why)) {
                     return CallResult.failure(why);
                 }
             }

@@ -82,6 +82,7 @@ public final class StatelessReader {
         private long bytesLeft;
         private boolean hasBegun;
         private boolean hasRecords;
+        private boolean hasWaitedInVain;
 
         private final ChunkReader chunks = new ChunkReader(reader, schemas);
 
@@ -146,7 +147,10 @@ public final class StatelessReader {
                 switch (chunks.read(
                         partition,
                         next.getOrDefault(partition, 0L),
-                        cursor -> cursor.next(bytes))) {
+                        cursor ->
+                                hasWaitedInVain && !ends.containsKey(partition)
+                                        ? cursor.read(bytes, 0).join()
+                                        : cursor.next(bytes))) {
                     case CallResult.Success<Optional<FetchedChunk>>(var chunk)
                             when chunk.isPresent() -> {
                         try {
@@ -159,6 +163,10 @@ public final class StatelessReader {
                             when !mayEndEarly(partition, why) -> {
                         return CallResult.failure(why);
                     }
+                    case CallResult.Failure<Optional<FetchedChunk>> _ -> {
+                        hasWaitedInVain = true;
+                        partitions.remove();
+                    }
                     default -> partitions.remove();
                 }
             }
@@ -166,13 +174,15 @@ public final class StatelessReader {
         }
 
         /**
-         * A leader with too few replicas may not know its end for long. A short page is still
-         * correct.
+         * A leader with too few replicas may not know its end for long, and an object store can be
+         * down. A short page is still correct.
          */
         private boolean mayEndEarly(TopicPartition partition, Rejection why) {
             return hasRecords
                     && !ends.containsKey(partition)
-                    && why.reason() == ErrorCode.OFFSET_NOT_AVAILABLE;
+                    && (why.reason() == ErrorCode.OFFSET_NOT_AVAILABLE
+                            || Read.isOfStorage(why)
+                            || (hasWaitedInVain && Read.isRetriable(why)));
         }
 
         private List<Slice> take(FetchedChunk chunk) throws CorruptBatchException {

@@ -4,6 +4,8 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.ReadCursor;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.stream.Subscription.Cursor;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -30,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class SubscriptionRunner {
 
     private static final long IDLE_NS = 1_000_000_000L;
+    private static final int DOWNLOAD_MS = 5_000;
 
     private final SharedFetches fetches;
     private final ClusterMetadata metadata;
@@ -45,6 +49,10 @@ public final class SubscriptionRunner {
             new ConcurrentLinkedQueue<>();
     private final JoinedFetches joined;
     private final Turns turns = new Turns();
+
+    /** The positions whose records a leader is downloading. Other threads remove them. */
+    private final Map<TopicPartition, Long> downloading = new ConcurrentHashMap<>();
+
     private final LongSupplier nanoTime;
     private volatile boolean isStopped;
     private volatile @Nullable Rejection failure;
@@ -326,6 +334,10 @@ public final class SubscriptionRunner {
      * own chunk at a time, so nothing that could block on a receiver is sent meanwhile.
      */
     private boolean sendCatchUp(Cursor cursor) throws IOException {
+        if (downloading.getOrDefault(cursor.partition(), -1L) == cursor.position()) {
+            mustRetry = true;
+            return false;
+        }
         Rejection rejection;
         fetches.catchUpReads().acquireUninterruptibly();
         try {
@@ -356,8 +368,27 @@ public final class SubscriptionRunner {
             case Read.OutOfRange _ -> reset(cursor, rejection);
             case Read.Failed _ -> end(rejection);
             // The next tick retries.
-            case Read.NotAvailable _ -> mustRetry = true;
+            case Read.NotAvailable _ -> {
+                mustRetry = true;
+                if (Read.isOfStorage(rejection)) {
+                    wakeAfterDownload(cursor.partition(), cursor.position());
+                }
+            }
         }
+    }
+
+    /** The other partitions continue meanwhile, and no read permit is held. */
+    private void wakeAfterDownload(TopicPartition partition, long position) {
+        downloading.put(partition, position);
+        var _ =
+                new ReadCursor(fetches.reader(options.isolation()), partition, position)
+                        .read(1, DOWNLOAD_MS)
+                        .whenComplete((read, _) -> {
+                            downloading.remove(partition, position);
+                            if (!(read instanceof Read.NotAvailable)) {
+                                wakeup.signal();
+                            }
+                        });
     }
 
     private void reset(Cursor cursor, Rejection rejection) throws IOException {

@@ -42,6 +42,8 @@ public final class TableReader implements StoredKeys {
     /** A fetch returns a whole batch, however few bytes it requests. */
     private static final int FETCH_BYTES = 1024;
 
+    private static final int DOWNLOAD_MS = 3_000;
+
     private static final int ATTEMPTS_MAX = 8;
     private static final Backoff BACKOFF = new Backoff(50, 1_000);
 
@@ -280,7 +282,7 @@ public final class TableReader implements StoredKeys {
     private CompletableFuture<CallResult<List<Found>>> readNext(
             List<Found> before, Location location) {
         return new ReadCursor(reader, location.partition(), location.offset())
-                .read(FETCH_BYTES, 0)
+                .readStored(FETCH_BYTES, DOWNLOAD_MS)
                 .thenApplyAsync(
                         read ->
                                 found(location, read)

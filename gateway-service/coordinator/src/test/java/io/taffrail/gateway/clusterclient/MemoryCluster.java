@@ -470,6 +470,12 @@ public final class MemoryCluster extends MemoryFaults
     }
 
     @Override
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> estimatedOffsets(
+            Collection<TopicPartition> partitions, long timestampMs) {
+        return linked.partitions().estimatedOffsets(partitions, timestampMs);
+    }
+
+    @Override
     public CompletableFuture<Boolean> refreshLeaders() {
         return linked.partitions().refreshLeaders();
     }

@@ -5,12 +5,14 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.dashboard.BrokerSample.TopicSample;
 import io.taffrail.gateway.dashboard.ClusterViews.Rates;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
+import io.taffrail.protocol.wire.BrokerTieringResponse;
 import io.taffrail.protocol.wire.RejectedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
@@ -37,6 +39,7 @@ final class BrokerPolls {
     private final Map<Integer, BrokerSample> samples = new ConcurrentHashMap<>();
     private final Map<Integer, List<RejectedWrites>> rejected = new ConcurrentHashMap<>();
     private final Map<Integer, BrokerCompaction> compactions = new ConcurrentHashMap<>();
+    private final Map<Integer, BrokerTieringResponse> tiering = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> strays = new ConcurrentHashMap<>();
     private final Map<Integer, StatsWindow> stats = new ConcurrentHashMap<>();
     private final Set<Integer> inFlight = ConcurrentHashMap.newKeySet();
@@ -62,11 +65,28 @@ final class BrokerPolls {
         compactions.keySet().retainAll(brokers);
         strays.keySet().retainAll(brokers);
         stats.keySet().retainAll(brokers);
+        tiering.keySet().retainAll(brokers);
+        // Either implies a broker that supports the request.
+        boolean hasTieredTopic =
+                image.configuredResources().stream()
+                        .anyMatch(
+                                each -> TierConfigs.isSet(image.configs(each), TierConfigs.ENABLE));
         for (int id : brokers) {
             if (inFlight.add(id)) {
+                if (hasTieredTopic || TierConfigs.hasStore(image, id)) {
+                    pollTiering(id);
+                } else {
+                    tiering.remove(id);
+                }
                 poll(id);
             }
         }
+    }
+
+    private void pollTiering(int id) {
+        probe.tiering(id)
+                .thenAccept(response ->
+                        response.accept(given -> tiering.put(id, given), _ -> tiering.remove(id)));
     }
 
     private void poll(int id) {
@@ -150,6 +170,11 @@ final class BrokerPolls {
     /** The compaction status of each broker, including the logs that it cannot compact. */
     Map<Integer, BrokerCompaction> compactions() {
         return new TreeMap<>(compactions);
+    }
+
+    /** The problems of each broker that uses object storage. */
+    Map<Integer, BrokerTieringResponse> tiering() {
+        return new TreeMap<>(tiering);
     }
 
     /** How many stray logs each broker has. */

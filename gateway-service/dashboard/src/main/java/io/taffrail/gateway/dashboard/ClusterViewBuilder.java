@@ -148,6 +148,8 @@ record ClusterViewBuilder(
         Collection<GroupEntry> entries = groups == null ? List.of() : groups.groups().values();
         List<Finding> more = new ArrayList<>(transactions);
         more.addAll(BackupFindings.of(tally.image(), isVisible, nowMs));
+        brokers.tiering()
+                .forEach((broker, status) -> more.addAll(TieringFindings.of(broker, status)));
         others.present().forEach(alert -> more.add(Finding.of(alert)));
         entries.forEach(group ->
                 ClusterAlerts.lag(group, thresholds).map(Finding::of).ifPresent(more::add));

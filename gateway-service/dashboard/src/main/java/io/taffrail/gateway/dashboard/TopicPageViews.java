@@ -20,6 +20,7 @@ public final class TopicPageViews {
      * @param underReplicated partitions with fewer in-sync replicas than replicas
      * @param offline partitions without a leader
      * @param sizeBytes the size of the leaders' logs; null until a leader has reported it
+     * @param remoteBytes the size in object storage; null unless the topic is tiered
      * @param retentionMs how long records are kept; -1 if unlimited, as without {@code delete} in
      *     the policy
      * @param retentionBytes per partition; -1 if unlimited
@@ -35,6 +36,7 @@ public final class TopicPageViews {
             int underReplicated,
             int offline,
             @Nullable Long sizeBytes,
+            @Nullable Long remoteBytes,
             double recordsInPerS,
             double bytesInPerS,
             long retentionMs,
@@ -63,6 +65,7 @@ public final class TopicPageViews {
             int underReplicated,
             int offline,
             @Nullable Long sizeBytes,
+            @Nullable Long remoteBytes,
             double recordsInPerS,
             double bytesInPerS,
             long retentionMs,
@@ -90,6 +93,7 @@ public final class TopicPageViews {
                     topic.underReplicated(),
                     topic.offline(),
                     topic.sizeBytes(),
+                    topic.remoteBytes(),
                     topic.recordsInPerS(),
                     topic.bytesInPerS(),
                     topic.retentionMs(),
@@ -108,6 +112,7 @@ public final class TopicPageViews {
      * @param leader null without a leader
      * @param startOffset null if unknown; likewise {@code endOffset}
      * @param sizeBytes the size of the leader's log; null while the log is closed
+     * @param remoteBytes the size in object storage; null unless the topic is tiered
      * @param replicaLag the lag of each follower that the leader reported
      * @param compaction null if the topic is not compacted, or the leader does not report it
      * @param mirror null unless the topic is mirrored, and its status can be read
@@ -122,6 +127,7 @@ public final class TopicPageViews {
             @Nullable String startOffset,
             @Nullable String endOffset,
             @Nullable Long sizeBytes,
+            @Nullable Long remoteBytes,
             Map<Integer, ReplicaLag> replicaLag,
             @Nullable Compaction compaction,
             MirrorViews.@Nullable Copy mirror) {}

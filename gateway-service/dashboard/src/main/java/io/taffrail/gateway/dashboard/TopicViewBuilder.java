@@ -15,6 +15,7 @@ import io.taffrail.gateway.mirror.MirroredTopic;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -106,6 +107,7 @@ record TopicViewBuilder(
                 trouble.underReplicated(),
                 trouble.offline(),
                 measured == null || trouble.offline() > 0 ? null : measured.sizeBytes(),
+                remoteBytes(topic, topic.partitions()),
                 Rounding.tenths(sample.recordsInPerS()),
                 Rounding.tenths(sample.bytesInPerS()),
                 isDeleted ? configs.topicLong(name, TopicConfigs.RETENTION_MS) : UNLIMITED,
@@ -158,6 +160,7 @@ record TopicViewBuilder(
                                     ? Long.toString(leader.highWatermark())
                                     : text(end),
                             leader == null ? null : leader.sizeBytes(),
+                            remoteBytes(topic, List.of(image)),
                             leader == null ? Map.of() : lags(leader),
                             Compaction.of(compacted.get(number)),
                             copy == null ? null : MirrorViews.Copy.of(copy, number)));
@@ -171,6 +174,15 @@ record TopicViewBuilder(
                 groupViews,
                 groups.isComplete() && tally.trouble(topic.name()).offline() == 0,
                 ViewPermissions.allowed(access, topic.name()));
+    }
+
+    private @Nullable Long remoteBytes(TopicImage topic, List<PartitionImage> partitions) {
+        return TierConfigs.isTiered(tally.image(), topic.name())
+                ? partitions.stream()
+                        .mapToLong(each ->
+                                tally.image().tier(topic.id(), each.partition()).sizeBytes())
+                        .sum()
+                : null;
     }
 
     private static Reader reader(

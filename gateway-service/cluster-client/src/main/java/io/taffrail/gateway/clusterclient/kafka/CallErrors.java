@@ -24,6 +24,11 @@ final class CallErrors {
                         : message);
     }
 
+    /** As above, for a message that does not say what was requested. */
+    static <T> CallResult<T> withDetail(short code, @Nullable String detail, String what) {
+        return of(code, detail == null ? null : what + ": " + detail, what);
+    }
+
     /** The node did not respond, so the outcome of the request is unknown. */
     static <T> CallResult<T> unreachable(Throwable failure, String what) {
         OwnProcess.exitIfOutOfMemory(failure);

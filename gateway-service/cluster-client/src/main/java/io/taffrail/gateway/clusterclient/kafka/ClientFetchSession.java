@@ -3,6 +3,7 @@ package io.taffrail.gateway.clusterclient.kafka;
 import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
 import io.taffrail.protocol.api.WireIds;
+import io.taffrail.protocol.wire.ErrorDetail;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -98,7 +99,7 @@ final class ClientFetchSession {
                 .setPartitionMaxBytes(position.maxBytes());
     }
 
-    /** Returns the partitions that have records or an error. */
+    /** Returns the partitions that have records, an error or a pending download. */
     Map<Key, PartitionData> accept(FetchResponseData response, Isolation isolation) {
         // A broker without a free slot returns session 0, and the next request is a full one.
         id = response.sessionId();
@@ -117,6 +118,7 @@ final class ClientFetchSession {
                     movedStarts.add(key);
                 }
                 if (CallErrors.isError(data.errorCode())
+                        || ErrorDetail.of(data) != null
                         || WireFetches.batches(data).hasRemaining()) {
                     results.put(key, data);
                 }

@@ -8,6 +8,7 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.client.NodeAddress;
@@ -59,6 +60,11 @@ final class Leaders {
                         new NodeAddress(endpoint.host(), endpoint.port()),
                         topic.id(),
                         partition.leaderEpoch()));
+    }
+
+    /** The partition's records in object storage. */
+    TierImage tier(Leader leader, TopicPartition key) {
+        return image.get().tier(leader.topicId(), key.partition());
     }
 
     /** Applies {@link Read#ofLeader} to the response to a read. */

@@ -22,6 +22,8 @@ import io.taffrail.protocol.wire.BrokerCountersResponse;
 import io.taffrail.protocol.wire.BrokerStats;
 import io.taffrail.protocol.wire.BrokerStatsRequest;
 import io.taffrail.protocol.wire.BrokerStatsResponse;
+import io.taffrail.protocol.wire.BrokerTieringRequest;
+import io.taffrail.protocol.wire.BrokerTieringResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
 import io.taffrail.protocol.wire.PartitionStatusRequest;
 import io.taffrail.protocol.wire.PartitionStatusResponse;
@@ -125,6 +127,24 @@ final class WireBrokerProbe implements BrokerProbe {
                         response == null
                                 ? CallErrors.unreachable(failure, "broker " + brokerId)
                                 : CallResult.of(response.compaction()));
+    }
+
+    @Override
+    public CompletableFuture<CallResult<BrokerTieringResponse>> tiering(int brokerId) {
+        NodeAddress address = addressOf(brokerId);
+        if (address == null) {
+            return notRegistered(brokerId);
+        }
+        return requests.send(
+                        address,
+                        LanePurpose.STATISTICS.lane(),
+                        new BrokerTieringRequest(),
+                        TIMEOUT_MS,
+                        BrokerTieringResponse.class)
+                .handle((response, failure) ->
+                        response == null
+                                ? CallErrors.unreachable(failure, "broker " + brokerId)
+                                : CallResult.of(response));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.records.CommittedBatches;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
+import io.taffrail.protocol.wire.ErrorDetail;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
@@ -38,6 +40,7 @@ final class WireFetches {
     private final Leaders leaders;
     private final Clock clock;
     private final TimedExecutor thread;
+    private final DownloadPauses pauses;
     private final Map<Broker, LongPolls> polls = new HashMap<>();
 
     WireFetches(NodeClient client, Leaders leaders, Clock clock) {
@@ -45,6 +48,7 @@ final class WireFetches {
         this.leaders = leaders;
         this.clock = clock;
         this.thread = client.eventLoop();
+        this.pauses = new DownloadPauses(thread, clock);
     }
 
     CompletableFuture<CallResult<Fetched>> fetch(
@@ -63,8 +67,30 @@ final class WireFetches {
                                     maxBytes,
                                     clock.nanoTime() + maxWaitMs * 1_000_000L,
                                     new CompletableFuture<>());
-                    return (maxWaitMs > 0 ? longPoll(poll, isolation) : fetchNow(poll, isolation))
+                    return (maxWaitMs > 0 ? await(poll, isolation) : fetchNow(poll, isolation))
                             .thenApply(response -> leaders.checked(leader, response));
+                });
+    }
+
+    /** A session has one offset per partition, so a download must not keep it from the log end. */
+    private CompletableFuture<CallResult<Fetched>> await(Poll poll, Isolation isolation) {
+        return poll.offset() < leaders.tier(poll.leader(), poll.partition()).endOffset()
+                ? fetchUploaded(poll, isolation, clock.nanoTime())
+                : longPoll(poll, isolation);
+    }
+
+    private CompletableFuture<CallResult<Fetched>> fetchUploaded(
+            Poll poll, Isolation isolation, long beganNs) {
+        return fetchNow(poll, isolation)
+                .thenCompose(response -> {
+                    var last = CompletableFuture.completedFuture(response);
+                    return DownloadPauses.mayHelp(response)
+                            ? pauses.pause(beganNs, poll.deadlineNs())
+                                    .thenCompose(hasTime ->
+                                            hasTime
+                                                    ? fetchUploaded(poll, isolation, beganNs)
+                                                    : last)
+                            : last;
                 });
     }
 
@@ -132,8 +158,14 @@ final class WireFetches {
      */
     static CallResult<Fetched> result(
             PartitionData data, TopicPartition partition, Isolation isolation, boolean isShared) {
-        if (CallErrors.isError(data.errorCode())) {
-            return CallErrors.of(data.errorCode(), null, "reading " + partition);
+        String detail = ErrorDetail.of(data);
+        if (CallErrors.isError(data.errorCode()) || detail != null) {
+            // Readers treat a pending download like a store that is briefly unavailable.
+            short code =
+                    CallErrors.isError(data.errorCode())
+                            ? data.errorCode()
+                            : Errors.KAFKA_STORAGE_ERROR.code();
+            return CallErrors.withDetail(code, detail, "reading " + partition);
         }
         ByteBuffer batches = batches(data);
         if (isShared) {

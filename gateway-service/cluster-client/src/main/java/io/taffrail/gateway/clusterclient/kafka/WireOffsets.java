@@ -6,12 +6,16 @@ import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.clusterclient.kafka.Leaders.Leader;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.wire.ErrorDetail;
+import io.taffrail.protocol.wire.EstimatedLookup;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +30,14 @@ final class WireOffsets {
 
     private static final long NONE = -1;
 
+    /** Longer than a broker keeps a download that others need the memory of. */
+    private static final long STALL_NS = 3_000_000_000L;
+
+    /** The lowest timeout with which a broker starts a download, and does not wait for it. */
+    private static final int DOWNLOAD_WAIT_MS = 1;
+
     private final Sender sender;
+    private final DownloadPauses pauses;
     private final Leaders leaders;
 
     @FunctionalInterface
@@ -35,7 +46,9 @@ final class WireOffsets {
                 NodeAddress node, ListOffsetsRequestData request);
     }
 
-    WireOffsets(NodeClient client, Leaders leaders) {
+    private record Lookup(long timestampMs, Isolation isolation, boolean isEstimate) {}
+
+    WireOffsets(NodeClient client, Leaders leaders, Clock clock) {
         this(
                 (node, request) ->
                         client.send(
@@ -44,24 +57,39 @@ final class WireOffsets {
                                 request,
                                 WirePartitions.GRACE_MS,
                                 ListOffsetsResponseData.class),
-                leaders);
+                leaders,
+                new DownloadPauses(client.eventLoop(), clock));
     }
 
-    WireOffsets(Sender sender, Leaders leaders) {
+    WireOffsets(Sender sender, Leaders leaders, DownloadPauses pauses) {
+        this.pauses = pauses;
         this.sender = sender;
         this.leaders = leaders;
     }
 
     CompletableFuture<Map<TopicPartition, CallResult<Long>>> query(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
-        if (timestampMs < 0) {
-            return queryOnce(partitions, timestampMs, isolation);
+        return query(partitions, new Lookup(timestampMs, isolation, false));
+    }
+
+    /** See {@link PartitionReader#estimatedOffsets}. */
+    CompletableFuture<Map<TopicPartition, CallResult<Long>>> estimate(
+            Collection<TopicPartition> partitions, long timestampMs) {
+        return query(partitions, new Lookup(timestampMs, Isolation.UNCOMMITTED, true));
+    }
+
+    private CompletableFuture<Map<TopicPartition, CallResult<Long>>> query(
+            Collection<TopicPartition> partitions, Lookup lookup) {
+        if (lookup.timestampMs < 0) {
+            return queryOnce(partitions, lookup);
         }
         // Without a record at or after the time, the result is the end. It is read first, because a
         // later end could be past a record that the lookup has not seen.
-        return queryOnce(partitions, PartitionReader.LATEST, isolation)
+        return queryOnce(partitions, new Lookup(PartitionReader.LATEST, lookup.isolation, false))
                 .thenCompose(ends ->
-                        queryOnce(partitions, timestampMs, isolation)
+                        queryOnce(partitions, lookup)
+                                .thenCompose(found ->
+                                        awaitDownloads(found, lookup, pauses.clock().nanoTime()))
                                 .thenApply(found -> {
                                     ends.forEach((partition, end) ->
                                             found.replace(partition, CallResult.of(NONE), end));
@@ -69,8 +97,44 @@ final class WireOffsets {
                                 }));
     }
 
+    /** Repeats the lookups that need object storage, for as long as some of them succeed. */
+    private CompletableFuture<Map<TopicPartition, CallResult<Long>>> awaitDownloads(
+            Map<TopicPartition, CallResult<Long>> found, Lookup lookup, long progressNs) {
+        List<TopicPartition> open =
+                found.entrySet().stream()
+                        .filter(each -> DownloadPauses.mayHelp(each.getValue()))
+                        .map(Map.Entry::getKey)
+                        .filter(key ->
+                                leaders.of(key)
+                                        .fold(
+                                                leader -> !leaders.tier(leader, key).isEmpty(),
+                                                _ -> false))
+                        .toList();
+        var last = CompletableFuture.completedFuture(found);
+        if (open.isEmpty()) {
+            return last;
+        }
+        return pauses.pause(progressNs, progressNs + STALL_NS)
+                .thenCompose(hasTime ->
+                        !hasTime
+                                ? last
+                                : queryOnce(open, lookup)
+                                        .thenCompose(more -> {
+                                            found.putAll(more);
+                                            boolean isStalled =
+                                                    more.values().stream()
+                                                            .allMatch(DownloadPauses::mayHelp);
+                                            return awaitDownloads(
+                                                    found,
+                                                    lookup,
+                                                    isStalled
+                                                            ? progressNs
+                                                            : pauses.clock().nanoTime());
+                                        }));
+    }
+
     private CompletableFuture<Map<TopicPartition, CallResult<Long>>> queryOnce(
-            Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
+            Collection<TopicPartition> partitions, Lookup lookup) {
         Map<TopicPartition, CallResult<Long>> responses = new HashMap<>();
         var byNode = leaders.byNode(partitions, responses);
         CompletableFuture<Map<TopicPartition, CallResult<Long>>> all =
@@ -78,10 +142,7 @@ final class WireOffsets {
         for (Map.Entry<NodeAddress, Map<TopicPartition, Leader>> node : byNode.entrySet()) {
             all =
                     all.thenCombine(
-                            query(
-                                    node.getKey(),
-                                    request(node.getValue(), timestampMs, isolation),
-                                    node.getValue()),
+                            query(node.getKey(), request(node.getValue(), lookup), node.getValue()),
                             (known, more) -> {
                                 known.putAll(more);
                                 return known;
@@ -99,7 +160,7 @@ final class WireOffsets {
     }
 
     private static ListOffsetsRequestData request(
-            Map<TopicPartition, Leader> partitions, long timestampMs, Isolation isolation) {
+            Map<TopicPartition, Leader> partitions, Lookup lookup) {
         Map<String, ListOffsetsTopic> topics = new TreeMap<>();
         partitions.forEach((partition, leader) ->
                 topics.computeIfAbsent(
@@ -109,11 +170,17 @@ final class WireOffsets {
                                 new ListOffsetsPartition()
                                         .setPartitionIndex(partition.partition())
                                         .setCurrentLeaderEpoch(leader.leaderEpoch())
-                                        .setTimestamp(timestampMs)));
-        return new ListOffsetsRequestData()
-                .setReplicaId(WirePartitions.NO_REPLICA)
-                .setIsolationLevel(isolation.code())
-                .setTopics(new ArrayList<>(topics.values()));
+                                        .setTimestamp(lookup.timestampMs)));
+        var request =
+                new ListOffsetsRequestData()
+                        .setTimeoutMs(DOWNLOAD_WAIT_MS)
+                        .setReplicaId(WirePartitions.NO_REPLICA)
+                        .setIsolationLevel(lookup.isolation.code())
+                        .setTopics(new ArrayList<>(topics.values()));
+        if (lookup.isEstimate) {
+            EstimatedLookup.addTo(request);
+        }
+        return request;
     }
 
     private Map<TopicPartition, CallResult<Long>> read(
@@ -128,9 +195,9 @@ final class WireOffsets {
                     responses.put(
                             key,
                             CallErrors.isError(partition.errorCode())
-                                    ? CallErrors.of(
+                                    ? CallErrors.withDetail(
                                             partition.errorCode(),
-                                            null,
+                                            ErrorDetail.of(partition),
                                             "listing offsets of " + key)
                                     : CallResult.of(partition.offset()));
                 }

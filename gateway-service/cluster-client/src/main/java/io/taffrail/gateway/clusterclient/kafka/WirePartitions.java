@@ -56,7 +56,7 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
         this.client = client;
         this.requests = requests;
         this.leaders = new Leaders(requests::image);
-        this.manyOffsets = new WireOffsets(client, leaders);
+        this.manyOffsets = new WireOffsets(client, leaders, clock);
 
         this.conditions = new WireConditions(client, leaders);
         this.fetches = new WireFetches(client, leaders, clock);
@@ -176,6 +176,12 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
     public CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
         return manyOffsets.query(partitions, timestampMs, isolation);
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> estimatedOffsets(
+            Collection<TopicPartition> partitions, long timestampMs) {
+        return manyOffsets.estimate(partitions, timestampMs);
     }
 
     /** Returns a client that deletes records through the given sender, such as a user's. */

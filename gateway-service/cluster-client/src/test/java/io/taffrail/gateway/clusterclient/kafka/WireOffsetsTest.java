@@ -14,6 +14,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +91,8 @@ class WireOffsetsTest {
                     return CompletableFuture.completedFuture(
                             new ListOffsetsResponseData().setTopics(List.of(topic)));
                 };
-        return new WireOffsets(sender, new Leaders(() -> IMAGE))
+        return new WireOffsets(
+                        sender, new Leaders(() -> IMAGE), new DownloadPauses(null, Clock.system()))
                 .query(List.of(ORDERS), 1_000, Isolation.UNCOMMITTED)
                 .join()
                 .get(ORDERS);

@@ -33,6 +33,7 @@ public final class NewestRecords {
     private static final long TIME_NS_MAX = TimeUnit.SECONDS.toNanos(2);
     private static final long BYTES_MAX = 32L << 20;
     private static final int FETCH_BYTES = 256 * 1024;
+    private static final int DOWNLOAD_MS = 750;
 
     /** The limit on concurrent samples. Each may hold {@link #BYTES_MAX} of records. */
     private static final int SAMPLES_MAX = 2;
@@ -139,7 +140,7 @@ public final class NewestRecords {
                     }
                     switch (inTime(
                             new ReadCursor(reader, part.partition, part.toOffset)
-                                    .read(FETCH_BYTES, 0))) {
+                                    .readStored(FETCH_BYTES, DOWNLOAD_MS))) {
                         case null -> {
                             return "time";
                         }

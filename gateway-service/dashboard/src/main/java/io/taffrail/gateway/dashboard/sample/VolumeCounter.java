@@ -3,6 +3,7 @@ package io.taffrail.gateway.dashboard.sample;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.LocalStarts;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Counts the records that a topic received in each interval. It looks up offsets, and reads batch
- * headers if there are few enough.
+ * headers if there are few enough and all are on the brokers' disks.
  */
 public final class VolumeCounter {
 
@@ -47,9 +48,16 @@ public final class VolumeCounter {
      * @param unknown partitions without a response, which are not counted
      * @param exact false if the counts are differences of offsets, which include transaction
      *     markers, and aborted and compacted records
+     * @param estimated true if some records are only in object storage. Each block of those counts
+     *     in the interval of its newest record
      */
     public record Volume(
-            long fromMs, long bucketMs, List<Long> records, List<Integer> unknown, boolean exact) {}
+            long fromMs,
+            long bucketMs,
+            List<Long> records,
+            List<Integer> unknown,
+            boolean exact,
+            boolean estimated) {}
 
     /**
      * @param records the committed records of the partitions that responded
@@ -107,7 +115,7 @@ public final class VolumeCounter {
         List<CompletableFuture<Map<TopicPartition, CallResult<Long>>>> borders = new ArrayList<>();
         for (int border = 0; border <= buckets; border++) {
             long borderMs = border == buckets ? toMs : fromMs + border * bucketMs;
-            borders.add(reader.offsets(partitions, borderMs));
+            borders.add(reader.estimatedOffsets(partitions, borderMs));
         }
         return CompletableFuture.allOf(borders.toArray(new CompletableFuture<?>[0]))
                 .thenCompose(_ ->
@@ -147,17 +155,26 @@ public final class VolumeCounter {
                 records[bucket] += Math.max(0, offsets[bucket + 1] - offsets[bucket]);
             }
         }
-        long[] counted = new long[records.length];
-        CompletableFuture<Boolean> isExact =
-                Arrays.stream(records).sum() > EXACT_OFFSETS_MAX
-                        ? CompletableFuture.completedFuture(false)
-                        : new BatchCount(reader.of(Isolation.COMMITTED), known, counted).run();
-        return isExact.thenApply(exact ->
-                new Volume(
-                        fromMs,
-                        bucketMs,
-                        Arrays.stream(exact ? counted : records).boxed().toList(),
-                        List.copyOf(unknown),
-                        exact));
+        return LocalStarts.of(reader, metadata.image(), known.keySet())
+                .thenCompose(starts -> {
+                    boolean isRemote =
+                            known.entrySet().stream()
+                                    .anyMatch(each ->
+                                            starts.isRemote(each.getKey(), each.getValue()[0]));
+                    long[] counted = new long[records.length];
+                    CompletableFuture<Boolean> isExact =
+                            isRemote || Arrays.stream(records).sum() > EXACT_OFFSETS_MAX
+                                    ? CompletableFuture.completedFuture(false)
+                                    : new BatchCount(reader.of(Isolation.COMMITTED), known, counted)
+                                            .run();
+                    return isExact.thenApply(exact ->
+                            new Volume(
+                                    fromMs,
+                                    bucketMs,
+                                    Arrays.stream(exact ? counted : records).boxed().toList(),
+                                    List.copyOf(unknown),
+                                    exact,
+                                    isRemote));
+                });
     }
 }

@@ -1,0 +1,22 @@
+package io.taffrail.protocol.wire;
+
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/**
+ * The tagged field of a ListOffsets request that must download no records. A lookup by time in
+ * object storage then returns the start of the block that has the record.
+ */
+public final class EstimatedLookup {
+    private static final int TAG = 10_000;
+
+    private EstimatedLookup() {}
+
+    public static void addTo(ListOffsetsRequestData request) {
+        request.unknownTaggedFields().add(new RawTaggedField(TAG, new byte[0]));
+    }
+
+    public static boolean isIn(ListOffsetsRequestData request) {
+        return request.unknownTaggedFields().stream().anyMatch(field -> field.tag() == TAG);
+    }
+}
