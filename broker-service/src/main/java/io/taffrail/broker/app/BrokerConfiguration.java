@@ -41,12 +41,7 @@ public class BrokerConfiguration {
             NodeTrust trust,
             ServedCertificates served) {
         return new BrokerLifecycle(
-                () -> config(properties, inThisProcess),
-                storage.location(System.getenv()),
-                metrics,
-                listener,
-                trust,
-                served);
+                () -> config(properties, inThisProcess), storage, metrics, listener, trust, served);
     }
 
     /** The listener that other roles in this process share instead of opening their own. */

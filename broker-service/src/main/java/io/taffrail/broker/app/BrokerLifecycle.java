@@ -26,7 +26,7 @@ public final class BrokerLifecycle implements SmartLifecycle {
     private static final int PHASE = 200;
 
     private final Supplier<BrokerConfig> config;
-    private final @Nullable StoreLocation store;
+    private final StorageProperties storage;
     private final BrokerMetrics metrics;
     private final SharedListener listener;
     private final NodeTrust trust;
@@ -36,14 +36,14 @@ public final class BrokerLifecycle implements SmartLifecycle {
 
     BrokerLifecycle(
             Supplier<BrokerConfig> config,
-            @Nullable StoreLocation store,
+            StorageProperties storage,
             BrokerMetrics metrics,
             SharedListener listener,
             NodeTrust trust,
             ServedCertificates served) {
         this.served = served;
         this.config = config;
-        this.store = store;
+        this.storage = storage;
         this.metrics = metrics;
         this.listener = listener;
         this.trust = trust;
@@ -52,6 +52,7 @@ public final class BrokerLifecycle implements SmartLifecycle {
     @Override
     public void start() {
         BrokerConfig resolved = config.get();
+        StoreLocation store = storage.location(System.getenv());
         var opened =
                 new NodeSecurity(resolved.properties(), trust, Clock.system(), this::users, served);
         security = opened;
