@@ -263,6 +263,11 @@ final class FollowerAppends {
                 offset,
                 leaderEpochEnd.epoch(),
                 leaderEpochEnd.endOffset());
+        if (log.config().tier() != null && offset < view.logStartOffset()) {
+            // Local retention has removed diverging records, but their producer state is left.
+            restartAt(log, offset);
+            return;
+        }
         log.truncateTo(offset, clock.nowMs());
         if (log.view().endOffset() < Math.min(offset, highWatermark)) {
             // The truncation found damage, so this replica must not remain eligible for election.

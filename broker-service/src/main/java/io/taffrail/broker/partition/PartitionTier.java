@@ -125,13 +125,16 @@ final class PartitionTier {
     static boolean isUnconfirmed(PartitionLog log, TierImage tier) {
         LogView view = log.view();
         long endOffset = view.endOffset();
-        return view.logStartOffset() < endOffset
-                && !tier.isEmpty()
-                && endOffset <= tier.endOffset()
-                && (endOffset < tier.endOffset()
-                        || contradicts(view, tier)
-                        || log.activeProducers().stream()
-                                .anyMatch(each -> each.txnFirstOffset() >= 0));
+        if (tier.isEmpty() || endOffset > tier.endOffset()) {
+            return false;
+        }
+        boolean hasOpenTransaction =
+                view.firstOpenTransactionOffset() >= 0
+                        && log.activeProducers().stream()
+                                .anyMatch(each -> each.txnFirstOffset() >= 0);
+        return hasOpenTransaction
+                || (view.logStartOffset() < endOffset
+                        && (endOffset < tier.endOffset() || contradicts(view, tier)));
     }
 
     /**

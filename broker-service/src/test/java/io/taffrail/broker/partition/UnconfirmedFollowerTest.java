@@ -70,5 +70,7 @@ class UnconfirmedFollowerTest {
                 LogFixture.NOW_MS);
 
         assertThat(restartsWith(10, 1)).isTrue();
+        follower.log.deleteRecordsBefore(10);
+        assertThat(restartsWith(15, 2)).isTrue();
     }
 }
