@@ -137,7 +137,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} shares its objects with a copy of this cluster"
-          description: "Neither cluster deletes objects. Stop the copy for good, and delete its marks, which `taffrail cluster health` names."
+          description: "Neither cluster deletes objects. When one of them is gone for good, empty the folder that `taffrail cluster health` names."
 
       - alert: TaffrailTransactionHangs
         expr: taffrail_transactions_oldest_seconds > 3600

@@ -42,6 +42,7 @@ final class FetchOperation {
      */
     private static final int RESPONSE_BYTES_MAX = 55 * 1024 * 1024;
 
+    private static final int REMOTE_BYTES_MAX = 8 << 20;
     private static final int WAIT_MS_MAX = 60_000;
     private static final int CURRENT_LEADER_FROM = 12;
 
@@ -161,6 +162,9 @@ final class FetchOperation {
         int bytesLeft = Math.min(Math.min(request.maxBytes(), quotaBytes), RESPONSE_BYTES_MAX);
         int partitionsLeft =
                 exchange.isShortOfMemory() ? SHORT_RESPONSE_PARTITIONS : positions.size();
+        // Downloaded records are copied into the response, whereas local ones are sent from their
+        // file.
+        int remoteBytesLeft = exchange.isShortOfMemory() ? 0 : REMOTE_BYTES_MAX;
         long availableBytes = 0;
         for (Position position : positions) {
             Partition found = find(position.key);
@@ -176,27 +180,38 @@ final class FetchOperation {
                 position.watch(partition, reader.isReplica());
             }
             FetchPartition requested = position.requested;
+            boolean isRemote = isRemote(partition, requested);
             PartitionData data =
-                    partitionRead.read(
-                            requested,
-                            partition,
-                            partition != null
-                                    ? Errors.NONE
-                                    : isAllowed
-                                            ? missing(position.key)
-                                            : Errors.TOPIC_AUTHORIZATION_FAILED,
-                            isQuotaExceeded
-                                    ? 0
-                                    : Math.max(
-                                            0, Math.min(bytesLeft, requested.partitionMaxBytes())),
-                            minOneBatch,
-                            reader,
-                            (matched, view) -> reportFollowerProgress(position, matched, view));
+                    isRemote && remoteBytesLeft <= 0
+                            ? PartitionRead.empty(requested)
+                            : partitionRead.read(
+                                    requested,
+                                    partition,
+                                    partition != null
+                                            ? Errors.NONE
+                                            : isAllowed
+                                                    ? missing(position.key)
+                                                    : Errors.TOPIC_AUTHORIZATION_FAILED,
+                                    isQuotaExceeded
+                                            ? 0
+                                            : Math.max(
+                                                    0,
+                                                    Math.min(
+                                                            bytesLeft,
+                                                            requested.partitionMaxBytes())),
+                                    minOneBatch,
+                                    reader,
+                                    (matched, view) ->
+                                            reportFollowerProgress(position, matched, view));
             int bytes = data.records().sizeInBytes();
+            remoteBytesLeft -= isRemote ? bytes : 0;
             bytesLeft = bytes > 0 && --partitionsLeft == 0 ? 0 : bytesLeft - bytes;
             // As in Kafka, fetch.min.bytes is compared with the available bytes, not with those
             // that fit.
-            long available = isQuotaExceeded ? 0 : partitionRead.availableBytes();
+            long available =
+                    isQuotaExceeded || data.highWatermark() < 0
+                            ? 0
+                            : partitionRead.availableBytes();
             availableBytes +=
                     available == LogSlice.MORE_SEGMENTS
                             ? Integer.MAX_VALUE
@@ -228,6 +243,14 @@ final class FetchOperation {
      */
     private boolean hasUpdate(Position position, PartitionData data) {
         return position.hasUpdate(data) || lacksLogStartOffset(position, data);
+    }
+
+    private boolean isRemote(@Nullable Partition partition, FetchPartition requested) {
+        PartitionView view = partition == null || reader.isReplica() ? null : partition.view();
+        return view != null
+                && view.isLeader()
+                && requested.fetchOffset() < view.log().logStartOffset()
+                && requested.fetchOffset() >= view.startOffset();
     }
 
     private boolean lacksLogStartOffset(Position position, PartitionData data) {

@@ -108,28 +108,30 @@ final class TierWork {
      */
     void tick(boolean appliesRetention, long newProducerExpirationMs) {
         producerExpirationMs = newProducerExpirationMs;
-        if (leading() == null) {
+        PartitionLog log = leading();
+        if (log == null) {
             status = null;
             return;
         }
         TierImage image = tier.image();
-        term.isIndexFound |= image.isEmpty();
+        term.isIndexFound |=
+                !partition.isTiered()
+                        || (image.isEmpty() && log.view().logStartOffset() <= image.endOffset());
         if (!term.isIndexFound) {
-            // The other jobs would build on outdated metadata.
+            // Uploads and sweeps would build on outdated metadata.
             due.add(Job.RECOVERY);
-            advance();
-            updateStatus();
-            return;
         }
-        problems.remove(Job.RECOVERY);
         if (appliesRetention
                 || problems.containsKey(Job.RETENTION)
                 || (!image.isEmpty() && image.oldestMs() == TierImage.UNKNOWN)) {
             due.add(Job.RETENTION);
         }
-        due.add(Job.UPLOAD);
-        if (tiering.mayDelete() && isSweepDue(image)) {
-            due.add(Job.SWEEP);
+        if (term.isIndexFound) {
+            problems.remove(Job.RECOVERY);
+            due.add(Job.UPLOAD);
+            if (tiering.mayDelete() && isSweepDue(image)) {
+                due.add(Job.SWEEP);
+            }
         }
         advance();
         updateStatus();

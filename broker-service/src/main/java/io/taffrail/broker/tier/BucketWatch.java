@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A copy of a cluster's disks has the same cluster ID, and needs the same objects. Nothing is
  * deleted while there is a mark of a process that is not registered here. A mark that is no longer
- * renewed is removed, unless it belongs to a different history.
+ * renewed is removed. One that is renewed, or belongs to a different history, proves a copy. That
+ * is recorded in the folder, and stops all deletions until an operator removes the record.
  *
  * <p>Rounds run on one loop; the other methods are thread-safe.
  */
@@ -33,6 +34,7 @@ final class BucketWatch {
     static final String FOLDER = Bucket.MARKS;
 
     private static final Logger LOG = LoggerFactory.getLogger(BucketWatch.class);
+    private static final String COPY_RECORD = "copy-detected_";
     private static final int STALE_INTERVALS = 4;
     private static final int VALID_INTERVALS = 2;
     private static final long RETRY_MS = 2_000;
@@ -58,6 +60,7 @@ final class BucketWatch {
     private volatile Set<Integer> strangers = Set.of();
 
     private long sequence;
+    private boolean hasUnrecordedCopy;
     private volatile Finding finding;
 
     /**
@@ -104,8 +107,17 @@ final class BucketWatch {
                                 isCurrent ->
                                         deleteAll(FOLDER, review(mark, names, isCurrent, begunMs)),
                                 loop::execute)
+                        .thenComposeAsync(_ -> recordCopy(mark), loop)
                         .whenCompleteAsync(
                                 (_, failure) -> endRound(failure, intervalMs), loop::execute);
+    }
+
+    /** The other cluster may stop at any time, and still need its objects. */
+    private CompletableFuture<Void> recordCopy(BrokerMark own) {
+        return hasUnrecordedCopy
+                ? bucket.put(FOLDER + COPY_RECORD + own, new byte[0], 0)
+                        .thenRunAsync(() -> hasUnrecordedCopy = false, loop)
+                : CompletableFuture.completedFuture(null);
     }
 
     private CompletableFuture<Void> listAll(List<String> names) {
@@ -130,7 +142,7 @@ final class BucketWatch {
         var sequences = new HashMap<UUID, Long>();
         var obsolete = new ArrayList<String>();
         boolean isAlone = isCurrent && own.isRegistered(image) && names.contains(own.toString());
-        String rival = null;
+        boolean hasCopy = hasUnrecordedCopy;
         for (String name : names) {
             BrokerMark mark = BrokerMark.parse(name);
             if (mark == null) {
@@ -155,12 +167,10 @@ final class BucketWatch {
             } else if (isCurrent && !isRegistered) {
                 sequences.merge(mark.incarnationId(), mark.sequence(), Math::max);
             }
-            if (isCurrent && isStale && (isRegistered || mark.sharesHistory(image))) {
+            if (isCurrent && !isRegistered && (!mark.sharesHistory(image) || isRenewed(mark))) {
+                hasCopy = true;
+            } else if (isCurrent && isStale) {
                 obsolete.add(name);
-            } else if (isCurrent
-                    && !isRegistered
-                    && (!mark.sharesHistory(image) || isRenewed(mark))) {
-                rival = rival(name);
             }
         }
         seenMs = seen;
@@ -168,14 +178,19 @@ final class BucketWatch {
         Set<Integer> absentNow = activeBrokersExcept(brokers);
         strangers = absentNow.stream().filter(absent::contains).collect(Collectors.toSet());
         absent = absentNow;
-        rival = isCurrent ? rival : finding.rival;
+        boolean isRecorded = names.stream().anyMatch(name -> name.startsWith(COPY_RECORD));
+        hasUnrecordedCopy = hasCopy && !isRecorded;
+        String rival = hasCopy || isRecorded ? rivalMessage() : null;
         if (rival != null && finding.rival == null) {
             LOG.error("{}", rival);
         }
         finding =
                 new Finding(
                         brokers,
-                        begunMs + (isAlone ? VALID_INTERVALS * own.intervalMs() : 0),
+                        begunMs
+                                + (isAlone && rival == null
+                                        ? VALID_INTERVALS * own.intervalMs()
+                                        : 0),
                         finding.failure,
                         rival);
         return obsolete;
@@ -198,10 +213,10 @@ final class BucketWatch {
                 .collect(Collectors.toSet());
     }
 
-    private String rival(String mark) {
-        return ("no objects are deleted, because a copy of this cluster uses the same object store:"
-                        + " stop that copy, and delete its mark %s%s%s")
-                .formatted(bucket.url(), FOLDER, mark);
+    private String rivalMessage() {
+        return ("no objects are deleted, because a copy of this cluster has used the same object store:"
+                        + " when the other cluster is gone for good, delete everything in %s%s")
+                .formatted(bucket.url(), FOLDER);
     }
 
     private void endRound(@Nullable Throwable failure, long intervalMs) {

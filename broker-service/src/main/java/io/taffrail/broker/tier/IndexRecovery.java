@@ -37,6 +37,11 @@ public final class IndexRecovery {
     /** The newest indexes that end no earlier than the tier, newest first. */
     private final Deque<ObjectName> candidates = new ArrayDeque<>();
 
+    /** The end of the oldest object with records. A purge deletes objects but writes no index. */
+    private long firstObjectEndOffset = Long.MAX_VALUE;
+
+    private long startOffset;
+
     public IndexRecovery(RemoteLog remote, LogView log, int leaderEpoch, Executor executor) {
         this.partition = remote.partition();
         this.tiering = partition.tiering;
@@ -71,8 +76,11 @@ public final class IndexRecovery {
                 });
     }
 
+    /**
+     * Also true before the first upload of an older log, which then has no index to recover from.
+     */
     private boolean hasGap() {
-        return !tier.isEmpty() && log.logStartOffset() > tier.endOffset();
+        return log.logStartOffset() > tier.endOffset();
     }
 
     private CompletableFuture<Void> list(String after) {
@@ -82,11 +90,14 @@ public final class IndexRecovery {
                         listing -> {
                             for (String each : listing.names()) {
                                 ObjectName name = ObjectName.parse(each);
-                                if (name != null && name.kind() != ObjectName.Kind.INDEX) {
+                                if (name == null || !name.toString().equals(each)) {
+                                    continue;
+                                }
+                                if (name.kind() == ObjectName.Kind.RECORDS) {
+                                    firstObjectEndOffset = name.endOffset();
                                     return CompletableFuture.completedFuture(null);
                                 }
-                                if (name != null
-                                        && name.toString().equals(each)
+                                if (name.kind() == ObjectName.Kind.INDEX
                                         && !name.equals(ObjectName.indexOf(tier))) {
                                     candidates.addFirst(name);
                                 }
@@ -122,44 +133,55 @@ public final class IndexRecovery {
         if (length == 0) {
             return TierIndex.EMPTY;
         }
+        var index = new TierImage.Index(name.leaderEpoch(), name.nonce(), length);
         var candidate =
                 new RemoteLog(
                         partition,
-                        new TierImage(
-                                0,
-                                tier.startOffset(),
-                                name.endOffset(),
-                                -1,
-                                new TierImage.Index(name.leaderEpoch(), name.nonce(), length),
-                                0,
-                                0,
-                                0));
+                        new TierImage(0, tier.startOffset(), name.endOffset(), -1, index, 0, 0, 0));
+        long wantedEndOffset = Math.max(tier.endOffset(), log.logStartOffset());
+        if (candidate.index().tierVersion() <= tier.version()
+                || firstObjectEndOffset > name.endOffset()) {
+            return TierIndex.EMPTY;
+        }
         List<Extent> last =
-                candidate.blocksFrom(Math.max(tier.endOffset(), log.logStartOffset()) - 1);
+                candidate.blocksFrom(Math.max(wantedEndOffset, firstObjectEndOffset) - 1);
+        if (last.isEmpty() || last.getFirst().startOffset() >= wantedEndOffset) {
+            return TierIndex.EMPTY;
+        }
         // A sweep keeps an object only if the index has its last block.
-        long endOffset = last.isEmpty() ? Long.MAX_VALUE : last.getFirst().object().endOffset();
+        long endOffset = last.getFirst().object().endOffset();
         if (endOffset > log.endOffset() || !continuesTier(candidate)) {
             return TierIndex.EMPTY;
         }
         var extents = new ArrayList<Extent>();
-        for (Extent each : candidate.extents()) {
+        for (Extent each : existing(candidate.extents())) {
             if (each.endOffset() <= endOffset) {
                 extents.add(each);
             } else if (each.startOffset() < endOffset) {
-                candidate.blocksOf(each).stream()
+                existing(candidate.blocksOf(each)).stream()
                         .filter(block -> block.endOffset() <= endOffset)
                         .forEach(extents::add);
             }
         }
-        return new TierIndex(extents, candidate.index().epochs().truncatedTo(endOffset));
+        startOffset = existing(candidate.blocksOf(extents.getFirst())).getFirst().startOffset();
+        return new TierIndex(
+                extents, candidate.index().epochs().truncatedTo(endOffset), tier.version() + 1);
+    }
+
+    private List<Extent> existing(List<Extent> extents) {
+        return extents.stream()
+                .filter(each -> each.object().endOffset() >= firstObjectEndOffset)
+                .toList();
     }
 
     /**
-     * The upload that wrote the tier's index also wrote its last block, with the same nonce. If
-     * that block has expired, only a local log that has moved on shows that this cluster uploaded
-     * more.
+     * The upload that wrote the tier's index also wrote its last block, with the same nonce.
+     * Without that block, only a local log that has moved on shows that this cluster uploaded more.
      */
     private boolean continuesTier(RemoteLog candidate) throws IOException {
+        if (tier.isEmpty() || tier.endOffset() < firstObjectEndOffset) {
+            return hasGap();
+        }
         Extent block = candidate.blocksFrom(tier.endOffset() - 1).getFirst();
         return block.startOffset() >= tier.endOffset()
                 ? hasGap()
@@ -174,7 +196,7 @@ public final class IndexRecovery {
         var recovered =
                 new TierImage(
                         tier.version() + 1,
-                        Math.max(tier.startOffset(), extents.getFirst().startOffset()),
+                        Math.max(tier.startOffset(), startOffset),
                         endOffset,
                         index.epochs().latest() == Upload.epochBefore(endOffset, log)
                                 ? index.epochs().latest()
@@ -183,7 +205,7 @@ public final class IndexRecovery {
                                 leaderEpoch, tiering.ports.nonces().getAsLong(), bytes.length),
                         extents.stream().mapToLong(Extent::sizeBytes).sum(),
                         TierImage.UNKNOWN,
-                        extents.stream().mapToLong(Extent::maxTimestamp).max().orElseThrow());
+                        extents.stream().mapToLong(Extent::newestMs).max().orElseThrow());
         LOG.warn(
                 "the metadata of {} is older than its objects: recovering offsets {} to {} from {}",
                 partition.name,

@@ -78,10 +78,20 @@ public final class Sweep {
         return switch (name.kind()) {
             case INDEX -> name.equals(ObjectName.indexOf(tier));
             case PAGE -> startsWith(Extent.from(remote.extents(), name.endOffset() - 1), name);
-            case RECORDS ->
-                    isChecked(tier, name)
-                            || startsWith(remote.blocksFrom(name.endOffset() - 1), name);
+            case RECORDS -> isChecked(tier, name) || mayBeListed(remote, name);
         };
+    }
+
+    /** A lost page must not keep the other objects from being deleted. */
+    private static boolean mayBeListed(RemoteLog remote, ObjectName records) throws IOException {
+        try {
+            return startsWith(remote.blocksFrom(records.endOffset() - 1), records);
+        } catch (RemoteStorageException e) {
+            if (e.isPermanent()) {
+                return true;
+            }
+            throw e;
+        }
     }
 
     private static boolean startsWith(List<Extent> extents, ObjectName name) {

@@ -13,9 +13,10 @@ import java.util.List;
  *
  * @param extents in offset order. An index has pages and then blocks, and a page only blocks
  * @param epochs the leader epochs of all uploaded records; empty in a page
+ * @param tierVersion the version of the tier for which an index was written; 0 in a page
  */
-record TierIndex(List<Extent> extents, LeaderEpochs epochs) {
-    static final TierIndex EMPTY = new TierIndex(List.of(), LeaderEpochs.EMPTY);
+record TierIndex(List<Extent> extents, LeaderEpochs epochs, long tierVersion) {
+    static final TierIndex EMPTY = new TierIndex(List.of(), LeaderEpochs.EMPTY, 0);
     static final int VERSION = 1;
 
     byte[] toBytes() {
@@ -23,6 +24,7 @@ record TierIndex(List<Extent> extents, LeaderEpochs epochs) {
         out.u8(VERSION);
         out.list(extents, extent -> extent.write(out));
         out.list(epochs.toLines(), out::text);
+        out.number(tierVersion);
         byte[] fields = out.toBytes();
         return ByteBuffer.allocate(fields.length + Integer.BYTES)
                 .put(fields)
@@ -59,7 +61,9 @@ record TierIndex(List<Extent> extents, LeaderEpochs epochs) {
         try {
             requireVersion(in.u8());
             return new TierIndex(
-                    in.list(() -> Extent.read(in)), LeaderEpochs.fromLines(in.list(in::text)));
+                    in.list(() -> Extent.read(in)),
+                    LeaderEpochs.fromLines(in.list(in::text)),
+                    in.number());
         } catch (UnreadableMetadata e) {
             throw new IOException(e.getMessage(), e);
         }

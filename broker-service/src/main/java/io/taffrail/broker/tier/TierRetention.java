@@ -4,7 +4,6 @@ import io.taffrail.broker.storage.log.Retention;
 import io.taffrail.kernel.metadata.TierImage;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -26,6 +25,12 @@ public final class TierRetention {
             long nowMs,
             Executor executor) {
         TierImage tier = remote.tier();
+        if (limits.expires(tier.maxTimestamp(), localBytes, nowMs)) {
+            // Without a download, so that a low limit frees a full disk while the store is
+            // unavailable.
+            return CompletableFuture.completedFuture(
+                    TierImage.empty(tier.version() + 1, tier.endOffset()));
+        }
         boolean isDue =
                 tier.oldestMs() == TierImage.UNKNOWN
                         || limits.expires(tier.oldestMs(), tier.sizeBytes() + localBytes, nowMs);
@@ -39,31 +44,27 @@ public final class TierRetention {
             throws IOException {
         TierImage tier = remote.tier();
         var left = new ArrayDeque<>(remote.extents());
-        openFirst(remote, left);
         long bytes = left.stream().mapToLong(Extent::sizeBytes).sum();
         boolean hasDropped = false;
         while (!left.isEmpty()) {
-            Extent first = left.getFirst();
-            if (limits.expires(first.newestMs(), bytes - first.sizeBytes() + localBytes, nowMs)) {
-                bytes -= left.removeFirst().sizeBytes();
+            Extent first = left.removeFirst();
+            bytes -= first.sizeBytes();
+            if (limits.expires(first.newestMs(), bytes + localBytes, nowMs)) {
                 hasDropped = true;
             } else if (first.isPage()) {
-                openFirst(remote, left);
+                for (Extent block : remote.blocksOf(first).reversed()) {
+                    left.addFirst(block);
+                    bytes += block.sizeBytes();
+                }
             } else {
                 return hasDropped || tier.oldestMs() == TierImage.UNKNOWN
                         ? tier.recounted(
                                 hasDropped ? first.startOffset() : tier.startOffset(),
-                                bytes,
+                                bytes + first.sizeBytes(),
                                 first.newestMs())
                         : tier;
             }
         }
         return TierImage.empty(tier.version() + 1, tier.endOffset());
-    }
-
-    private static void openFirst(RemoteLog remote, Deque<Extent> extents) throws IOException {
-        if (!extents.isEmpty()) {
-            remote.blocksOf(extents.removeFirst()).reversed().forEach(extents::addFirst);
-        }
     }
 }

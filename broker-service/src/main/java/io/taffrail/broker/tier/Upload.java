@@ -205,12 +205,20 @@ public final class Upload {
         extents.addAll(added);
         int pages = (int) extents.stream().filter(Extent::isPage).count();
         for (; extents.size() - pages >= limits.pageBlocks(); pages++) {
-            List<Extent> blocks = extents.subList(pages, pages + limits.pageBlocks());
+            // A page has whole objects, so that it is not needed once they are deleted.
+            int end = pages + limits.pageBlocks();
+            while (end < extents.size()
+                    && extents.get(end).object().equals(extents.get(end - 1).object())) {
+                end++;
+            }
+            List<Extent> blocks = extents.subList(pages, end);
             Extent page = putPage(blocks);
             blocks.clear();
             extents.add(pages, page);
         }
-        byte[] index = new TierIndex(extents, batches.epochs().startingAt(start)).toBytes();
+        byte[] index =
+                new TierIndex(extents, batches.epochs().startingAt(start), before.version() + 1)
+                        .toBytes();
         byte[] producers = batches.producerSnapshot(producerExpirationMs);
         byte[] object =
                 ByteBuffer.allocate(index.length + producers.length)
@@ -227,14 +235,14 @@ public final class Upload {
                         new TierImage.Index(leaderEpoch, nonce, index.length),
                         before.sizeBytes() + addedBytes,
                         before.isEmpty() ? added.getFirst().newestMs() : before.oldestMs(),
-                        Math.max(before.maxTimestamp(), largest(added, Extent::maxTimestamp)));
+                        Math.max(before.maxTimestamp(), largest(added, Extent::newestMs)));
         return allPuts()
                 .thenCompose(_ -> put(ObjectName.indexOf(after), object, object.length))
                 .thenApply(_ -> after);
     }
 
     private Extent putPage(List<Extent> blocks) {
-        byte[] bytes = new TierIndex(blocks, LeaderEpochs.EMPTY).toBytes();
+        byte[] bytes = new TierIndex(blocks, LeaderEpochs.EMPTY, 0).toBytes();
         ObjectName name = name(ObjectName.Kind.PAGE, blocks.getLast().endOffset());
         puts.add(put(name, bytes, bytes.length));
         return new Extent(

@@ -68,8 +68,19 @@ class BucketWatchTest {
             store.time.pass(TierFixture.INTERVAL_MS);
         }
 
-        assertThat(tiering.rival()).contains("memory:///c/brokers/1_" + OTHER);
+        assertThat(tiering.rival()).endsWith("delete everything in memory:///c/brokers/");
         assertThat(tiering.mayDelete()).isFalse();
+
+        // Neither its silence nor the loss of its marks ends that.
+        store.time.pass(10 * TierFixture.INTERVAL_MS);
+        store.objects.keySet().removeIf(key -> key.contains(OTHER.toString()));
+        store.time.pass(10 * TierFixture.INTERVAL_MS);
+        assertThat(tiering.mayDelete()).isFalse();
+
+        store.objects.clear();
+        store.time.pass(2 * TierFixture.INTERVAL_MS);
+        assertThat(tiering.rival()).isNull();
+        assertThat(tiering.mayDelete()).isTrue();
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class TierFormatTest {
     private static final ObjectName NAME = new ObjectName(ObjectName.Kind.RECORDS, 9, 3, 0xab);
     private static final String INDEX =
-            "01 02 00 0a 12 d804 01 d00f 12 06 00000000000000ab 14 ea04 0d 02 06 332035 41d27431";
+            "01 02 00 0a 12 d804 01 d00f 12 06 00000000000000ab 14 ea04 0d 02 06 332035 0e 3cccf4b0";
     private static final String BLOCK =
             "01 00000002 00000001 cafe 0000000000000007 0000000000000005 0000000000000008";
 
@@ -34,9 +34,10 @@ class TierFormatTest {
         var extent = new Extent(5, 9, 300, -1, 1_000, NAME, 10, 309, -7);
         byte[] stored = bytes(INDEX);
 
-        assertThat(new TierIndex(List.of(extent), LeaderEpochs.EMPTY.with(3, 5)).toBytes())
+        assertThat(new TierIndex(List.of(extent), LeaderEpochs.EMPTY.with(3, 5), 7).toBytes())
                 .isEqualTo(stored);
         TierIndex read = TierIndex.of(stored, stored.length);
+        assertThat(read.tierVersion()).isEqualTo(7);
         assertThat(read.extents()).containsExactly(extent);
         assertThat(read.epochs().toLines()).containsExactly("3 5");
     }

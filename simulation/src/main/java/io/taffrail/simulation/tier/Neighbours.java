@@ -126,6 +126,13 @@ final class Neighbours {
                                             key -> key.contains("_" + node.incarnationId() + "_"));
                         }
                     }
+                    deleteRecordsOfCopies();
                 });
+    }
+
+    /** Repeatedly, because a broker's write of such a record can arrive late. */
+    private void deleteRecordsOfCopies() {
+        store.objects().keySet().removeIf(key -> key.contains("/brokers/copy-detected_"));
+        stage.between(1_000, 1_001, this::deleteRecordsOfCopies);
     }
 }

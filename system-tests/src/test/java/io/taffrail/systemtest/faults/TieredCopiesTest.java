@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -39,13 +40,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class TieredCopiesTest {
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);
+    private static final TopicPartition EMPTY_IN_THE_COPY = new TopicPartition("events", 1);
+    private static final TopicPartition PURGED_LATER = new TopicPartition("events", 2);
 
     @TempDir Path directory;
 
     private NodeProcess node;
     private NodeProcess copy;
 
-    /** Leaves a copy of a node with 10 uploaded records. The original then uploads 10 more. */
+    /**
+     * Leaves a copy of a node with uploaded records. The original then uploads more, and purges
+     * some.
+     */
     @BeforeEach
     void prepare() throws Exception {
         Files.createDirectory(directory.resolve("bucket"));
@@ -54,16 +60,24 @@ class TieredCopiesTest {
         start(node);
         try (Admin admin = Admin.create(client(node))) {
             var settings = Map.of("remote.storage.enable", "true", "local.retention.bytes", "0");
-            admin.createTopics(List.of(new NewTopic("events", 1, (short) 1).configs(settings)))
+            admin.createTopics(List.of(new NewTopic("events", 3, (short) 1).configs(settings)))
                     .all()
                     .get();
         }
-        upload(node, 0, 10);
+        upload(node, EVENTS, 0, 10);
+        upload(node, PURGED_LATER, 0, 10);
         node.stop();
         copy(node.data(), copy.data());
         start(node);
-        upload(node, 10, 20);
-        patiently().until(() -> objects("index-*").size() == 1);
+        upload(node, EVENTS, 10, 20);
+        upload(node, EMPTY_IN_THE_COPY, 0, 10);
+        upload(node, PURGED_LATER, 10, 20);
+        upload(node, PURGED_LATER, 20, 30);
+        try (Admin admin = Admin.create(client(node))) {
+            admin.deleteRecords(Map.of(PURGED_LATER, RecordsToDelete.beforeOffset(20))).all().get();
+        }
+        awaitSweeps();
+        patiently().until(() -> objects("records-00000000000000000020-*").size() == 1);
     }
 
     @AfterEach
@@ -88,28 +102,35 @@ class TieredCopiesTest {
 
         start(node, "taffrail.broker.accept-loss=" + token);
 
-        awaitRecovery(node, values(0, 20));
-        upload(node, 20, 30);
-        patiently().until(() -> node.output().contains("delete its mark"));
-        String mark =
-                Pattern.compile("delete its mark file://(\\S+)")
-                        .matcher(node.output())
-                        .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group(1);
-        Files.delete(Path.of(mark));
-        patiently().until(() -> objects("index-*").size() == 1);
-        assertThat(read(node)).isEqualTo(values(0, 30));
+        awaitRecovery(node, EVENTS, values(0, 20));
+        awaitRecovery(node, EMPTY_IN_THE_COPY, values(0, 10));
+        awaitRecovery(node, PURGED_LATER, values(20, 30));
+        upload(node, EVENTS, 20, 30);
+        patiently().until(() -> node.output().contains("delete everything in"));
+        // A broker records the copy again if it sees the old mark after the record was deleted.
+        patiently()
+                .until(() -> {
+                    if (!objects("copy-detected_*").isEmpty()) {
+                        for (String mark : objects("*_*_*_*_*")) {
+                            if (mark.contains("/brokers/") && Files.isRegularFile(Path.of(mark))) {
+                                Files.deleteIfExists(Path.of(mark));
+                            }
+                        }
+                    }
+                    return objects("index-*").size() == 3;
+                });
+        assertThat(read(node, EVENTS)).isEqualTo(values(0, 30));
+        assertThat(read(node, EMPTY_IN_THE_COPY)).isEqualTo(values(0, 10));
+        assertThat(read(node, PURGED_LATER)).isEqualTo(values(20, 30));
     }
 
     @Test
     @Tag("swarm")
     void aCopyOfTheDisksReadsItsOwnRecordsAndDeletesNothingOfTheOriginal() throws Exception {
         start(copy);
-        awaitRecovery(copy, values(0, 10));
-        upload(copy, 10, 15);
-        assertThat(read(copy)).isEqualTo(values(0, 15));
+        awaitRecovery(copy, EVENTS, values(0, 10));
+        upload(copy, EVENTS, 10, 15);
+        assertThat(read(copy, EVENTS)).isEqualTo(values(0, 15));
         List<String> before = objects("records-*");
 
         try (Admin admin = Admin.create(client(copy))) {
@@ -118,16 +139,21 @@ class TieredCopiesTest {
 
         patiently().until(() -> copy.output().contains("a copy of this cluster"));
         patiently().until(() -> node.output().contains("a copy of this cluster"));
-        upload(node, 20, 30);
+        upload(node, EVENTS, 20, 30);
         assertThat(objects("records-*")).containsAll(before);
-        assertThat(read(node)).isEqualTo(values(0, 30));
+        assertThat(read(node, EVENTS)).isEqualTo(values(0, 30));
     }
 
     /** Until then, readers are told that the index is missing. */
-    private static void awaitRecovery(NodeProcess process, List<String> values) {
+    private static void awaitRecovery(
+            NodeProcess process, TopicPartition partition, List<String> values) {
         patiently()
                 .ignoreException(KafkaException.class)
-                .untilAsserted(() -> assertThat(read(process)).isEqualTo(values));
+                .untilAsserted(() -> assertThat(read(process, partition)).isEqualTo(values));
+    }
+
+    private void awaitSweeps() {
+        patiently().until(() -> objects("index-*").size() == 3);
     }
 
     private static ConditionFactory patiently() {
@@ -167,33 +193,35 @@ class TieredCopiesTest {
     }
 
     /** Returns when the records are no longer local. */
-    private static void upload(NodeProcess process, int from, int to) throws Exception {
+    private static void upload(NodeProcess process, TopicPartition partition, int from, int to)
+            throws Exception {
         try (var producer =
                         new KafkaProducer<>(
                                 client(process), new StringSerializer(), new StringSerializer());
                 Admin admin = Admin.create(client(process))) {
             for (String value : values(from, to)) {
-                producer.send(new ProducerRecord<>("events", value)).get();
+                producer.send(new ProducerRecord<>("events", partition.partition(), null, value))
+                        .get();
             }
             patiently()
                     .until(() ->
-                            admin.listOffsets(Map.of(EVENTS, OffsetSpec.earliestLocal()))
-                                            .partitionResult(EVENTS)
+                            admin.listOffsets(Map.of(partition, OffsetSpec.earliestLocal()))
+                                            .partitionResult(partition)
                                             .get()
                                             .offset()
                                     == to);
         }
     }
 
-    private static List<String> read(NodeProcess process) {
+    private static List<String> read(NodeProcess process, TopicPartition partition) {
         try (var consumer =
                 new KafkaConsumer<>(
                         client(process), new StringDeserializer(), new StringDeserializer())) {
-            consumer.assign(List.of(EVENTS));
-            consumer.seekToBeginning(List.of(EVENTS));
-            long end = consumer.endOffsets(List.of(EVENTS)).get(EVENTS);
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            long end = consumer.endOffsets(List.of(partition)).get(partition);
             var values = new ArrayList<String>();
-            while (consumer.position(EVENTS) < end) {
+            while (consumer.position(partition) < end) {
                 consumer.poll(Duration.ofMillis(200)).forEach(each -> values.add(each.value()));
             }
             return values;

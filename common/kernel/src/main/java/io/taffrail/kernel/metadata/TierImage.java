@@ -10,7 +10,7 @@ package io.taffrail.kernel.metadata;
  * @param lastEpoch the leader epoch of that record, or -1 if it is unknown
  * @param oldestMs the time from which retention counts for the first block, or {@link #UNKNOWN}
  *     until the leader has recounted it and the size
- * @param maxTimestamp no uploaded record has a larger timestamp
+ * @param maxTimestamp no uploaded block has a later timestamp or retention time
  */
 public record TierImage(
         long version,
