@@ -114,19 +114,23 @@ final class TierWork {
             return;
         }
         TierImage image = tier.image();
-        term.isIndexFound |=
-                !partition.isTiered()
-                        || (image.isEmpty() && log.view().logStartOffset() <= image.endOffset());
-        if (!term.isIndexFound) {
+        boolean isTiered = partition.isTiered();
+        boolean hasGap = log.view().logStartOffset() > image.endOffset();
+        term.isIndexFound = isTiered && (term.isIndexFound || (image.isEmpty() && !hasGap));
+        boolean isRecovering = isTiered && !term.isIndexFound;
+        if (isRecovering) {
             // Uploads and sweeps would build on outdated metadata.
             due.add(Job.RECOVERY);
         }
-        if (appliesRetention
-                || problems.containsKey(Job.RETENTION)
-                || (!image.isEmpty() && image.oldestMs() == TierImage.UNKNOWN)) {
+        boolean isRetentionDue =
+                appliesRetention
+                        || problems.containsKey(Job.RETENTION)
+                        || (!image.isEmpty() && image.oldestMs() == TierImage.UNKNOWN);
+        // An outdated tier that expires would take the records in the gap with it.
+        if (isRetentionDue && !(isRecovering && hasGap && !image.isEmpty())) {
             due.add(Job.RETENTION);
         }
-        if (term.isIndexFound) {
+        if (!isRecovering) {
             problems.remove(Job.RECOVERY);
             due.add(Job.UPLOAD);
             if (tiering.mayDelete() && isSweepDue(image)) {

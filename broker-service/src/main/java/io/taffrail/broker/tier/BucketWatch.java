@@ -162,7 +162,7 @@ final class BucketWatch {
             boolean isStale = begunMs - firstMs > STALE_INTERVALS * mark.intervalMs();
             isAlone &= isRegistered;
             Long firstSequence = firstSequences.get(mark.incarnationId());
-            if (firstSequence != null) {
+            if (firstSequence != null && !isRegistered) {
                 sequences.put(mark.incarnationId(), firstSequence);
             } else if (isCurrent && !isRegistered) {
                 sequences.merge(mark.incarnationId(), mark.sequence(), Math::max);

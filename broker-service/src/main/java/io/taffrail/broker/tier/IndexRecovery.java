@@ -139,12 +139,15 @@ public final class IndexRecovery {
                         partition,
                         new TierImage(0, tier.startOffset(), name.endOffset(), -1, index, 0, 0, 0));
         long wantedEndOffset = Math.max(tier.endOffset(), log.logStartOffset());
-        if (candidate.index().tierVersion() <= tier.version()
-                || firstObjectEndOffset > name.endOffset()) {
+        List<Extent> listed = existing(candidate.extents());
+        if (candidate.index().tierVersion() <= tier.version() || listed.isEmpty()) {
             return TierIndex.EMPTY;
         }
+        startOffset = existing(candidate.blocksOf(listed.getFirst())).getFirst().startOffset();
         List<Extent> last =
-                candidate.blocksFrom(Math.max(wantedEndOffset, firstObjectEndOffset) - 1);
+                startOffset >= wantedEndOffset
+                        ? List.of()
+                        : candidate.blocksFrom(wantedEndOffset - 1);
         if (last.isEmpty() || last.getFirst().startOffset() >= wantedEndOffset) {
             return TierIndex.EMPTY;
         }
@@ -154,7 +157,7 @@ public final class IndexRecovery {
             return TierIndex.EMPTY;
         }
         var extents = new ArrayList<Extent>();
-        for (Extent each : existing(candidate.extents())) {
+        for (Extent each : listed) {
             if (each.endOffset() <= endOffset) {
                 extents.add(each);
             } else if (each.startOffset() < endOffset) {
@@ -163,7 +166,6 @@ public final class IndexRecovery {
                         .forEach(extents::add);
             }
         }
-        startOffset = existing(candidate.blocksOf(extents.getFirst())).getFirst().startOffset();
         return new TierIndex(
                 extents, candidate.index().epochs().truncatedTo(endOffset), tier.version() + 1);
     }

@@ -41,7 +41,8 @@ final class ConfigRules {
 
     private ConfigRules() {}
 
-    static Decision<MetadataEvent, CommandReply> alter(MetadataImage image, AlterConfigs command) {
+    static Decision<MetadataEvent, CommandReply> alter(
+            MetadataImage image, AlterConfigs command, long nowMs) {
         Optional<Rejection> missing = missing(image, command.resource());
         if (missing.isPresent()) {
             return Decision.unchanged(new Rejected(missing.get()));
@@ -91,7 +92,7 @@ final class ConfigRules {
             return Decision.unchanged(new Rejected(rejection.get()));
         }
         var events = new ArrayList<>(changes(command.resource(), before, after));
-        events.addAll(TierRules.whenConfigured(image, command.resource(), after));
+        events.addAll(TierRules.whenConfigured(image, command.resource(), after, nowMs));
         return accepted(image, events);
     }
 

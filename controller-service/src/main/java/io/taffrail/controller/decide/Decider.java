@@ -79,7 +79,7 @@ public final class Decider {
             case CreateTopic c -> TopicRules.create(image, c, stamp.seed());
             case DeleteTopic c -> TopicRules.delete(image, c);
             case CreatePartitions c -> TopicRules.addPartitions(image, c, stamp.seed());
-            case AlterConfigs c -> ConfigRules.alter(image, c);
+            case AlterConfigs c -> ConfigRules.alter(image, c, stamp.nowMs());
             case RegisterNode c -> BrokerRules.register(image, c, index);
             case FenceNode c -> BrokerRules.fence(image, c);
             case UnfenceNode c -> BrokerRules.unfence(image, c);

@@ -52,9 +52,12 @@ final class TierRules {
                 && partition.leaderEpoch() == change.leaderEpoch();
     }
 
-    /** Empties the tiers of a topic whose new settings disable tiering, and fences its uploads. */
+    /**
+     * Empties the tiers of a topic whose new settings disable tiering, and fences its uploads. The
+     * time as the version also exceeds those of indexes that restored metadata does not know.
+     */
     static List<MetadataEvent> whenConfigured(
-            MetadataImage image, ConfigResource resource, Map<String, String> after) {
+            MetadataImage image, ConfigResource resource, Map<String, String> after, long nowMs) {
         TopicImage topic =
                 resource.type() == ConfigResource.Type.TOPIC ? image.topic(resource.name()) : null;
         var events = new ArrayList<MetadataEvent>();
@@ -67,7 +70,8 @@ final class TierRules {
                         new TierChanged(
                                 topic.id(),
                                 each.partition(),
-                                TierImage.empty(tier.version() + 1, tier.startOffset())));
+                                TierImage.empty(
+                                        Math.max(tier.version() + 1, nowMs), tier.startOffset())));
             }
         }
         return events;

@@ -147,7 +147,8 @@ class TierRulesTest {
         enable();
         commit(1, 0, uploaded(2, 3, 20));
 
-        assertThat(tier()).isEqualTo(TierImage.empty(2, 3));
+        assertThat(tier()).isEqualTo(TierImage.empty(tier().version(), 3));
+        assertThat(tier().version()).as("the time of the command").isGreaterThan(1_000);
     }
 
     @Test
