@@ -44,7 +44,7 @@ final class TierSeries {
         to.counter("taffrail_store_unreadable_reads", "Reads that met a missing or corrupt object")
                 .add(counters.unreadable());
         to.gauge("taffrail_store_up", "Whether the last check of the object store succeeded")
-                .add(tiering.hasStore() && tiering.failure() == null ? 1 : 0);
+                .add(tiering.isUp() ? 1 : 0);
         to.gauge("taffrail_store_shared", "Whether a copy of this cluster uses the same objects")
                 .add(tiering.rival() == null ? 0 : 1);
     }

@@ -41,6 +41,7 @@ final class BucketWatch {
     private static final int DELETES_AT_ONCE = 8;
 
     private final Bucket bucket;
+    private final StoreCheck check;
     private final TierPorts ports;
     private final Loop loop;
     private final Runnable afterRound;
@@ -75,8 +76,9 @@ final class BucketWatch {
             @Nullable String failure,
             @Nullable String rival) {}
 
-    BucketWatch(Bucket bucket, TierPorts ports, Runnable afterRound) {
+    BucketWatch(Bucket bucket, StoreCheck check, TierPorts ports, Runnable afterRound) {
         this.bucket = bucket;
+        this.check = check;
         this.ports = ports;
         this.loop = ports.loop();
         this.afterRound = afterRound;
@@ -100,7 +102,8 @@ final class BucketWatch {
         long begunMs = ports.stopwatchMs();
         var names = new ArrayList<String>();
         var _ =
-                bucket.put(FOLDER + mark, new byte[0], 0)
+                check.run()
+                        .thenCompose(_ -> bucket.put(FOLDER + mark, new byte[0], 0))
                         .thenCompose(_ -> listAll(names))
                         .thenCompose(_ -> ports.refreshMetadata().get())
                         .thenComposeAsync(

@@ -41,7 +41,7 @@ final class DeletedTopics {
 
     void sweep() {
         Set<Integer> users = watch.brokers();
-        if (isRunning || users == null || !watch.mayDelete()) {
+        if (isRunning || users == null || watch.failure() != null || !watch.mayDelete()) {
             return;
         }
         if (ports.image().get().brokers().stream()

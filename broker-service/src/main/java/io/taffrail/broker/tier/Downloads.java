@@ -34,6 +34,7 @@ final class Downloads {
     private static final long LOG_INTERVAL_MS = 10_000;
 
     private final Bucket bucket;
+    private final StoreCheck check;
     private final Supplier<CompletableFuture<Boolean>> refreshMetadata;
     private final TierCounters counters;
     private final Clock clock;
@@ -45,8 +46,9 @@ final class Downloads {
         V decode(byte[] bytes) throws IOException;
     }
 
-    Downloads(Bucket bucket, TierPorts ports, TierCounters counters) {
+    Downloads(Bucket bucket, StoreCheck check, TierPorts ports, TierCounters counters) {
         this.bucket = bucket;
+        this.check = check;
         this.refreshMetadata = ports.refreshMetadata();
         this.counters = counters;
         this.clock = ports.clock();
@@ -110,8 +112,8 @@ final class Downloads {
         return download.thenCompose(bytes -> {
             if (bytes == null) {
                 // A newer leader may have deleted it. Readers must learn that first.
-                return refreshMetadata
-                        .get()
+                return check.run()
+                        .thenCompose(_ -> refreshMetadata.get())
                         .thenCompose(isCurrent ->
                                 CompletableFuture.<V>failedFuture(
                                         new RemoteStorageException(

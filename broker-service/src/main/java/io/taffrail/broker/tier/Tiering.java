@@ -44,8 +44,9 @@ public final class Tiering {
         this.bucket =
                 new ClusterBucket(
                         store, ports.localId(), ports.image().get().clusterId(), counters);
-        this.downloads = new Downloads(bucket, ports, counters);
-        this.watch = new BucketWatch(bucket, ports, this::afterRound);
+        var check = new StoreCheck(bucket, ports.image());
+        this.downloads = new Downloads(bucket, check, ports, counters);
+        this.watch = new BucketWatch(bucket, check, ports, this::afterRound);
         this.deletedTopics = new DeletedTopics(bucket, watch, ports);
         this.uploadMemory = ports.pools().apply(NodeMemory.Use.UPLOADS);
         this.uploads = new Permits(UPLOADS_AT_ONCE, ports.loop()::execute);
@@ -117,6 +118,11 @@ public final class Tiering {
     public static boolean isPaused(Throwable failure) {
         return failure instanceof CancellationException
                 || failure.getCause() instanceof CancellationException;
+    }
+
+    /** Whether a check of the store has succeeded, and the last one has not failed. */
+    public boolean isUp() {
+        return watch.brokers() != null && failure() == null;
     }
 
     /** Why this broker cannot use the store, or null. */

@@ -1,10 +1,13 @@
 package io.taffrail.broker.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.TierImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -95,6 +98,31 @@ class BucketWatchTest {
         store.time.pass(2_500);
         assertThat(tiering.isChecked(List.of(1, 2))).isTrue();
         assertThat(tiering.uploadObstacle(List.of(1, 2))).isNull();
+    }
+
+    @Test
+    void aStoreWithoutTheUploadedRecordsIsTheWrongOneAndGetsNothing() {
+        var topic = new TopicImage(new UUID(0, 0), "events", false, List.of());
+        var tier = new TierImage(1, 0, 10, 0, new TierImage.Index(0, 1, 50), 1, 1, 1);
+        long index = store.image.appliedIndex();
+        store.image =
+                store.image
+                        .evolve(new MetadataEvent.TopicCreated(topic), index)
+                        .evolve(new MetadataEvent.TierChanged(topic.id(), 0, tier), index);
+        tiering.begin();
+        store.time.pass(5_000);
+
+        assertThat(tiering.uploadObstacle(List.of(1))).contains("check taffrail.storage.url");
+        assertThat(store.objects).isEmpty();
+        assertThatThrownBy(() -> store.read(new RemoteLog(store.partition(0), tier), 0))
+                .cause()
+                .isInstanceOfSatisfying(
+                        RemoteStorageException.class,
+                        failure -> assertThat(failure.isPermanent()).isFalse());
+
+        store.objects.put("c/" + store.partition(0).folder + ObjectName.indexOf(tier), new byte[0]);
+        store.time.pass(5_000);
+        assertThat(tiering.isUp()).isTrue();
     }
 
     @Test

@@ -32,7 +32,7 @@ final class TieringFindings {
                             "cannot use the object store",
                             status.failure(),
                             "Segments stay on disk, and reads of older records wait",
-                            "Check the store, and run `taffrail doctor` on the broker."));
+                            "Check the store, and run `taffrail doctor --set taffrail.storage.url=URL` on the broker."));
         } else if (status.partitionProblem() != null) {
             int count = status.failingPartitions();
             found.add(
