@@ -16,6 +16,10 @@ final class HeapClasses {
                     "io.taffrail.gateway.dashboard.series.",
                     // FirstUnread keeps 20,000 offsets.
                     "io.taffrail.gateway.lag.FirstUnread$",
+                    // DownloadedTimes keeps 4,000 blocks.
+                    "io.taffrail.gateway.lag.DownloadedTimes$",
+                    // IndexFile keeps 512 pages.
+                    "io.taffrail.broker.storage.segment.IndexFile$Page",
                     // SharedFetch keeps 512 chunks of each partition while it has a subscriber.
                     "io.taffrail.gateway.stream.FetchedChunk",
                     "io.taffrail.gateway.stream.ChunkSplitter$Range",
