@@ -116,37 +116,46 @@ public record RemoteLog(RemotePartition partition, TierImage tier) {
 
     /** The first record before the end offset with at least that timestamp, or null. */
     @Nullable TimestampOffset firstNotOlder(long timestamp, long endOffset) throws IOException {
+        return search(
+                timestamp,
+                endOffset,
+                block -> partition.block(block).firstNotOlder(timestamp, tier.startOffset()));
+    }
+
+    /** Like {@link #firstNotOlder}, but returns the start of the record's block. */
+    @Nullable TimestampOffset estimateNotOlder(long timestamp, long endOffset) throws IOException {
+        return search(
+                timestamp,
+                endOffset,
+                block ->
+                        new TimestampOffset(
+                                Math.max(block.startOffset(), tier.startOffset()), timestamp, -1));
+    }
+
+    private interface BlockSearch {
+        /** Null if only deleted records have the timestamp. */
+        @Nullable TimestampOffset in(Extent block) throws IOException;
+    }
+
+    /** Each step needs one object, and is remembered for the same reason as in {@link #locate}. */
+    private @Nullable TimestampOffset search(long timestamp, long endOffset, BlockSearch blocks)
+            throws IOException {
         if (tier.maxTimestamp() < timestamp) {
             return null;
         }
-        for (Extent extent : extents()) {
-            if (extent.maxTimestamp() < timestamp || extent.startOffset() >= endOffset) {
-                continue;
+        TimeSearch at = partition.searched(tier, timestamp);
+        while (at.offset() < endOffset) {
+            Extent entry = at.entry();
+            if (entry == null) {
+                at = at.into(extents(), Long.MAX_VALUE);
+            } else if (entry.isPage()) {
+                at = at.into(blocksOf(entry), entry.endOffset());
+            } else if (blocks.in(entry) instanceof TimestampOffset found) {
+                return found;
+            } else {
+                at = at.skipTo(entry.endOffset());
             }
-            for (Extent block : blocksOf(extent)) {
-                TimestampOffset found =
-                        block.maxTimestamp() < timestamp || block.startOffset() >= endOffset
-                                ? null
-                                : partition
-                                        .block(block)
-                                        .firstNotOlder(timestamp, tier.startOffset());
-                if (found != null) {
-                    return found;
-                }
-            }
-        }
-        return null;
-    }
-
-    /** The first block that has at least that timestamp, or null. */
-    @Nullable Extent firstBlockNotOlder(long timestamp) throws IOException {
-        for (Extent extent : tier.maxTimestamp() < timestamp ? List.<Extent>of() : extents()) {
-            for (Extent block :
-                    extent.maxTimestamp() < timestamp ? List.<Extent>of() : blocksOf(extent)) {
-                if (block.maxTimestamp() >= timestamp) {
-                    return block;
-                }
-            }
+            partition.onSearched(at);
         }
         return null;
     }

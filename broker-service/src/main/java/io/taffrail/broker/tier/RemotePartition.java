@@ -39,6 +39,9 @@ public final class RemotePartition {
 
     private TierImage.Index locatedIn = TierImage.NONE.index();
 
+    /** The last steps of lookups by time, oldest first. */
+    private final LinkedHashSet<TimeSearch> searched = new LinkedHashSet<>();
+
     /**
      * @param name for messages
      * @param wake runs on any thread when a download for a reader has ended
@@ -121,6 +124,22 @@ public final class RemotePartition {
                                 && offset < each.endOffset())
                 .min(Comparator.comparing(Extent::isPage))
                 .orElse(null);
+    }
+
+    synchronized void onSearched(TimeSearch step) {
+        searched.addLast(step);
+        if (searched.size() > READERS_MAX) {
+            searched.removeFirst();
+        }
+    }
+
+    /** Where a lookup of that time starts or continues. */
+    synchronized TimeSearch searched(TierImage tier, long timestamp) {
+        return searched.stream()
+                .filter(each -> each.leadsTo(tier, timestamp))
+                .max(TimeSearch.BY_PROGRESS)
+                .map(each -> new TimeSearch(tier, timestamp, each.offset(), each.entry()))
+                .orElseGet(() -> new TimeSearch(tier, timestamp, tier.startOffset(), null));
     }
 
     private synchronized void onRead(Extent block) {

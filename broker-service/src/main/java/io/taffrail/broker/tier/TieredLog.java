@@ -109,11 +109,11 @@ public record TieredLog(LogView local, RemoteLog remote) implements ReadableLog 
 
     /** Downloads no records: for one that is not local, it returns the start of its block. */
     public @Nullable TimestampOffset estimateByTimestamp(long timestamp) throws IOException {
-        Extent block = isLocal(logStartOffset()) ? null : remote.firstBlockNotOlder(timestamp);
-        return block == null || block.startOffset() >= local.logStartOffset()
-                ? local.lookupByTimestamp(timestamp)
-                : new TimestampOffset(
-                        Math.max(block.startOffset(), logStartOffset()), timestamp, -1);
+        TimestampOffset found =
+                isLocal(logStartOffset())
+                        ? null
+                        : remote.estimateNotOlder(timestamp, local.logStartOffset());
+        return found != null ? found : local.lookupByTimestamp(timestamp);
     }
 
     @Override
@@ -124,6 +124,11 @@ public record TieredLog(LogView local, RemoteLog remote) implements ReadableLog 
         }
         // Of two records with the same timestamp, the earlier one counts.
         long below = newest == null ? -1 : newest.timestamp() - 1;
+        // Unless the newest uploaded record is deleted, one lookup by time is enough.
+        long uploaded = remote.tier().maxTimestamp();
+        if (uploaded > below && lookupByTimestamp(uploaded) instanceof TimestampOffset found) {
+            return found;
+        }
         long largest = remote.maxTimestampAbove(below);
         return largest == below ? newest : lookupByTimestamp(largest);
     }

@@ -1,18 +1,26 @@
 package io.taffrail.broker.tier;
 
+import static io.taffrail.broker.storage.log.LogFixture.NOW_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.broker.storage.log.LogFixture;
 import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.TimestampOffset;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -108,6 +116,77 @@ class RemoteLogTest {
         store.time.pass(60_000);
 
         assertThat(reads).allMatch(each -> each.state() == Future.State.SUCCESS);
+    }
+
+    @Test
+    void lookupsByTimeProgressAlthoughTheyEvictEachOthersIndexes() {
+        assertAllFind(5, (log, _) -> log.lookupByTimestamp(NOW_MS + 50_000));
+    }
+
+    @Test
+    void estimatesByTimeProgressToo() {
+        assertAllFind(7, (log, _) -> log.estimateByTimestamp(NOW_MS + 70_000));
+    }
+
+    @Test
+    void lookupsOfTheLargestTimestampProgressToo() {
+        assertAllFind(7, (log, _) -> log.maxTimestamp());
+    }
+
+    /** A queue that starts at a duration computes its time in each attempt. */
+    @Test
+    void aLookupProgressesAlthoughItsTimeAdvances() {
+        assertAllFind(5, (log, attempt) -> log.lookupByTimestamp(NOW_MS + 41_000 + attempt));
+    }
+
+    /** The first block has that time only in a deleted record, and a later page has the result. */
+    @Test
+    void aLookupByTimeContinuesAfterDeletedRecords() {
+        assertAllFind(7, (log, _) -> log.lookupByTimestamp(NOW_MS + 65_000));
+    }
+
+    private interface TimeLookup {
+        TimestampOffset in(TieredLog log, int attempt) throws IOException;
+    }
+
+    /** Runs the lookup in 20 partitions at once, with room for the objects of only a few. */
+    private void assertAllFind(long offset, TimeLookup lookup) {
+        var store = new TierFixture(pagesOf(2), 8_000);
+        local.append(timed(65, 10));
+        LongStream.of(20, 30, 40, 50, 60, 70).forEach(each -> local.append(timed(each)));
+        List<RemoteLog> partitions =
+                IntStream.range(0, 20)
+                        .mapToObj(each -> store.upload(each, local.log.view()))
+                        .toList();
+        local.log.deleteRecordsBefore(8);
+        List<CompletableFuture<TimestampOffset>> results = new ArrayList<>();
+        for (RemoteLog each : partitions) {
+            var log =
+                    new TieredLog(
+                            local.log.view(),
+                            new RemoteLog(
+                                    each.partition(),
+                                    each.tier().recounted(1, each.tier().sizeBytes(), NOW_MS)));
+            var attempts = new AtomicInteger();
+            results.add(
+                    RemoteLog.whenLoaded(
+                            () -> lookup.in(log, attempts.getAndIncrement()), store.time::execute));
+        }
+
+        store.time.pass(120_000);
+
+        assertThat(results)
+                .allSatisfy(each ->
+                        assertThat(each)
+                                .isCompletedWithValueMatching(found -> found.offset() == offset));
+    }
+
+    private static ByteBuffer timed(long... seconds) {
+        var writer = new BatchWriter(Compression.NONE, 1 << 20);
+        for (long each : seconds) {
+            writer.append(NOW_MS + each * 1_000, null, new byte[100], List.of());
+        }
+        return writer.build();
     }
 
     @Test
