@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -230,13 +231,16 @@ class TieredReadersTest {
         assertThat(values(get("/topics/sse/sse?from=earliest&limit=10"))).isEqualTo(ALL);
         assertThat(values(get("/topics/group/sse?group=readers&from=earliest&limit=10")))
                 .isEqualTo(ALL);
+        assertSocketReceives(
+                "/topics/ws/ws?from=earliest", frames -> assertThat(values(frames)).isEqualTo(ALL));
+    }
+
+    private static void assertSocketReceives(String path, Consumer<String> check) {
         var frames = new StringBuffer();
         WebSocket socket =
                 HTTP.newWebSocketBuilder()
                         .buildAsync(
-                                URI.create(
-                                        node.httpUrl().replace("http", "ws")
-                                                + "/topics/ws/ws?from=earliest"),
+                                URI.create(node.httpUrl().replace("http", "ws") + path),
                                 new WebSocket.Listener() {
                                     @Override
                                     public CompletionStage<?> onText(
@@ -246,7 +250,7 @@ class TieredReadersTest {
                                     }
                                 })
                         .join();
-        soon().untilAsserted(() -> assertThat(values(frames.toString())).isEqualTo(ALL));
+        soon().untilAsserted(() -> check.accept(frames.toString()));
         socket.abort();
     }
 
@@ -397,18 +401,25 @@ class TieredReadersTest {
             String topic = damaged.getKey();
             String error = damaged.getValue().getFileName() + " is " + topic;
             createQueue(topic);
+            Instant time = Instant.ofEpochMilli(FIRST_MS);
             for (String read :
                     List.of(
                             "/records?from=earliest",
                             "/partitions/0/records/0",
                             "/records?search=v",
                             "/sse?from=earliest",
-                            "/records?from=" + Instant.ofEpochMilli(FIRST_MS))) {
+                            "/records?from=" + time,
+                            "/records?from=earliest&to=" + time,
+                            "/sse?group=" + topic + "-last&from=-10",
+                            "/sse?group=" + topic + "-timed&from=" + time)) {
                 assertThat(send("GET", "/topics/" + topic + read, "").body())
                         .as(read)
                         .contains(error);
             }
             assertThat(receive(topic).body()).contains(error);
+            assertSocketReceives(
+                    "/topics/%s/ws?group=%1$s-socket&from=%s".formatted(topic, time),
+                    frames -> assertThat(frames).contains(error));
             assertThat(send("GET", consumerOf(topic) + "/records", "").body()).contains(error);
             assertThat(fail("consume", topic, "--from", "start", "--exit")).contains(error);
             assertThat(

@@ -432,6 +432,10 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
 
     private void onLocated(
             List<Lease> leases, CallResult<List<Start>> response, CompletableFuture<Void> ended) {
+        if (response instanceof CallResult.Failure<List<Start>>(Rejection why)
+                && StartOffsets.isPermanent(why)) {
+            onFailed(why);
+        }
         List<Start> found = response.fold(all -> all, _ -> List.of());
         applyStarts(found);
         isLocating = found.size() < leases.size();

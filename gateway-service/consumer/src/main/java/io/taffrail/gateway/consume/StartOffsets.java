@@ -6,6 +6,7 @@ import io.taffrail.gateway.consume.MemberPartitions.Lease;
 import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,7 +54,8 @@ final class StartOffsets {
     }
 
     /**
-     * The result omits leases whose leaders are currently unavailable.
+     * The result omits leases whose leaders are currently unavailable. It is CORRUPT_MESSAGE if a
+     * start depends on records that are lost or damaged.
      *
      * @param outOfRange the leases whose committed offset must be ignored
      */
@@ -174,22 +176,34 @@ final class StartOffsets {
                 open.computeIfAbsent(from, _ -> new ArrayList<>()).add(lease);
             }
         }
-        var all = CompletableFuture.completedFuture(starts);
+        var all = CompletableFuture.completedFuture(CallResult.of(starts));
         for (var entry : open.entrySet()) {
             all =
                     all.thenCombine(
                             first.positions().query(entry.getKey(), partitions(entry.getValue())),
-                            (found, offsets) -> {
-                                for (Lease lease : entry.getValue()) {
-                                    if (offsets.get(lease.partition)
-                                            instanceof CallResult.Success<Long>(Long at)) {
-                                        found.add(new Start(lease, at, Lease.UNKNOWN));
-                                    }
-                                }
-                                return found;
-                            });
+                            (known, offsets) ->
+                                    known.flatMap(found -> add(found, entry.getValue(), offsets)));
         }
-        return all.thenApply(CallResult::of);
+        return all;
+    }
+
+    private static CallResult<List<Start>> add(
+            List<Start> found, List<Lease> leases, Map<TopicPartition, CallResult<Long>> offsets) {
+        for (Lease lease : leases) {
+            CallResult<Long> offset = offsets.get(lease.partition);
+            if (offset instanceof CallResult.Success<Long>(Long at)) {
+                found.add(new Start(lease, at, Lease.UNKNOWN));
+            } else if (offset instanceof CallResult.Failure<Long>(Rejection why)
+                    && isPermanent(why)) {
+                return CallResult.failure(why);
+            }
+        }
+        return CallResult.of(found);
+    }
+
+    /** Whether {@link #find} keeps failing until an operator intervenes. */
+    static boolean isPermanent(Rejection why) {
+        return why.reason() == ErrorCode.CORRUPT_MESSAGE;
     }
 
     void preferCommitted() {
