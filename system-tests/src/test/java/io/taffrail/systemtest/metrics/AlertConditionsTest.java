@@ -233,7 +233,11 @@ class AlertConditionsTest {
 
                 Node.deleteAll(objects.resolve("topics"));
                 Program.shell("curl -s -d second " + topic);
-                Files.createFile(objects.resolve("brokers/1_" + new UUID(1, 1) + "_1_500_0"));
+                // The mark of a copy, with a metadata time that this cluster has not reached.
+                long tomorrowMs = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
+                Files.createFile(
+                        objects.resolve(
+                                "brokers/1_" + new UUID(1, 1) + "_" + tomorrowMs + "_500_0"));
                 awaitActive(
                         scraping,
                         () -> Program.shell("curl -s '" + topic + "?from=earliest'"),
