@@ -38,8 +38,6 @@ final class HeapClasses {
                     "io.taffrail.controller.quorum.RatisStateMachine$ReplyMessage",
                     "org.apache.ratis.protocol.",
                     "org.apache.ratis.server.impl.RetryCacheImpl$",
-                    // A request's timeout refers to its commands, for at most two minutes.
-                    "io.taffrail.controller.api.Proposer$$Lambda",
                     // Netty limits the buffers and objects that each thread keeps for reuse.
                     "io.netty.buffer.PoolThreadCache$",
                     "io.netty.util.Recycler$",

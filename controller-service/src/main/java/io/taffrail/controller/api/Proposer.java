@@ -20,6 +20,7 @@ import io.taffrail.protocol.server.Exchange;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ final class Proposer {
     /** Null unless this proposer belongs to one request. */
     private final @Nullable ProposalWindow window;
 
+    private final AtomicInteger openReplies = new AtomicInteger();
     private @Nullable CompletableFuture<CommandReply> requestTimeout;
 
     Proposer(MetadataLog log, Loop loop, Clock clock, ClusterSize size) {
@@ -109,11 +111,20 @@ final class Proposer {
         if (window == null) {
             return withTimeout(proposal.get(), timeoutMs);
         }
-        if (requestTimeout == null) {
-            requestTimeout = withTimeout(new CompletableFuture<>(), timeoutMs);
-        }
+        CompletableFuture<CommandReply> timeout =
+                openReplies.getAndIncrement() == 0 || requestTimeout == null
+                        ? withTimeout(new CompletableFuture<>(), timeoutMs)
+                        : requestTimeout;
+        requestTimeout = timeout;
         CompletableFuture<CommandReply> reply = window.add(proposal);
-        var _ = requestTimeout.thenAccept(reply::complete);
+        var _ = timeout.thenAccept(reply::complete);
+        var _ =
+                reply.whenComplete((_, _) -> {
+                    if (openReplies.decrementAndGet() == 0) {
+                        // Until then, the timeout refers to every reply.
+                        timeout.cancel(false);
+                    }
+                });
         return reply;
     }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event loop on a platform thread. Callers submit tasks through a lock-free queue and wake the
@@ -142,9 +143,9 @@ public final class ThreadLoop implements Loop {
     private boolean runDueTimers() {
         boolean worked = false;
         while (!timers.isEmpty() && timers.peek().dueNs - clock.nanoTime() <= 0 && !closed) {
-            ScheduledTask due = timers.remove();
-            if (!due.cancelled) {
-                runTask(due.task);
+            Runnable task = timers.remove().task;
+            if (task != null) {
+                runTask(task);
                 worked = true;
             }
         }
@@ -188,8 +189,9 @@ public final class ThreadLoop implements Loop {
     private static final class ScheduledTask implements Timer, Comparable<ScheduledTask> {
         final long dueNs;
         final long sequence;
-        final Runnable task;
-        volatile boolean cancelled;
+
+        /** Null once cancelled: the timer stays in the queue, and must not keep a request alive. */
+        volatile @Nullable Runnable task;
 
         ScheduledTask(long dueNs, long sequence, Runnable task) {
             this.dueNs = dueNs;
@@ -199,7 +201,7 @@ public final class ThreadLoop implements Loop {
 
         @Override
         public void cancel() {
-            cancelled = true;
+            task = null;
         }
 
         @Override
