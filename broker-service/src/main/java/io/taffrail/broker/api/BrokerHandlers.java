@@ -73,6 +73,7 @@ public final class BrokerHandlers {
                         partitions,
                         link::image,
                         rejections,
+                        new RejectedBatches(clock),
                         new ProducedTransactions(transactions::confirm)));
         handlers.add(new WriteTxnMarkersHandler(partitions, clock, rejections));
         handlers.add(new RejectedWritesHandler(rejections));

@@ -10,6 +10,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Rejected;
+import io.taffrail.broker.storage.validation.Predecessor;
 import io.taffrail.broker.storage.validation.RecordErrorLimit;
 import io.taffrail.broker.storage.validation.RecordFault;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -62,16 +63,19 @@ final class ProduceHandler implements ApiHandler {
     private final Partitions partitions;
     private final Supplier<MetadataImage> images;
     private final RecentRejections rejections;
+    private final RejectedBatches rejectedBatches;
     private final ProducedTransactions transactions;
 
     ProduceHandler(
             Partitions partitions,
             Supplier<MetadataImage> images,
             RecentRejections rejections,
+            RejectedBatches rejectedBatches,
             ProducedTransactions transactions) {
         this.partitions = partitions;
         this.images = images;
         this.rejections = rejections;
+        this.rejectedBatches = rejectedBatches;
         this.transactions = transactions;
     }
 
@@ -112,12 +116,16 @@ final class ProduceHandler implements ApiHandler {
                 byId
                         ? partitions.find(WireIds.java(topic.topicId()), data.index())
                         : partitions.find(topic.name(), data.index());
-        if (partition == null) {
-            operation.reject(partitionResponse, notFound(byId, topic, data.index()));
-            return;
-        }
         ByteBuffer records =
                 data.records() instanceof MemoryRecords memory ? memory.buffer() : null;
+        RejectedBatches.Batch batch =
+                rejectedBatches.of(byId ? topic.topicId() : topic.name(), data.index(), records);
+        if (partition == null) {
+            Rejection notHere = notFound(byId, topic, data.index());
+            operation.reject(
+                    partitionResponse, batch == null ? notHere : batch.onRejected(notHere));
+            return;
+        }
         if (records != null && RestoredRecords.areIn(request)) {
             restore(exchange, operation, partitionResponse, partition, records);
             return;
@@ -170,13 +178,20 @@ final class ProduceHandler implements ApiHandler {
         operation.expectOneMore();
         partition.append(
                 new PendingAppend(
-                        new AppendRequest(records, origin, exchange.peer(), exchange.quota()),
+                        new AppendRequest(
+                                records,
+                                origin,
+                                exchange.peer(),
+                                exchange.quota(),
+                                batch == null ? Predecessor.NOT_REJECTED : batch),
                         acksOf(request),
                         exchange.receivedNs()
                                 + (request.acks() == 0 ? NO_ACKS_TIMEOUT_MS : request.timeoutMs())
                                         * 1_000_000L,
                         exchange.frame()::release,
-                        result -> operation.onResult(partitionResponse, partition, result),
+                        result ->
+                                operation.onResult(
+                                        partitionResponse, partition, asReported(batch, result)),
                         null,
                         isTransactional && transactionalId != null
                                 ? transactions.of(
@@ -186,6 +201,15 @@ final class ProduceHandler implements ApiHandler {
                                         records)
                                 : null,
                         exchange.asWriteSource()));
+    }
+
+    private static AppendResult asReported(
+            RejectedBatches.@Nullable Batch batch, AppendResult result) {
+        if (batch == null || !(result instanceof Rejected rejected)) {
+            return result;
+        }
+        Rejection reported = batch.onRejected(rejected.rejected());
+        return reported.equals(rejected.rejected()) ? result : new Rejected(reported);
     }
 
     /** The records are not validated, so only a super user may send them. */

@@ -60,6 +60,7 @@ class TransactionalProduceTest {
                                 broker.partitions(),
                                 () -> MetadataImage.EMPTY,
                                 rejections,
+                                new RejectedBatches(Clock.system()),
                                 new ProducedTransactions(claim -> {
                                     claims.add(claim);
                                     return CompletableFuture.completedFuture(word);

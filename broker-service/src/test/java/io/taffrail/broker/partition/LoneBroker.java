@@ -119,6 +119,13 @@ public final class LoneBroker {
         follow(new PartitionChanged(TOPIC_ID, alone, ChangeReason.LEADER_ELECTED));
     }
 
+    /** Creates another topic, whose only replica is on this broker. */
+    public void createAlone(String name) {
+        var id = new UUID(1, image.appliedIndex());
+        var partition = PartitionImage.created(0, List.of(ID), List.of(ID));
+        follow(new TopicCreated(new TopicImage(id, name, false, List.of(partition))));
+    }
+
     /** Appends records as a producer would. */
     public void append(int records) {
         partition()

@@ -96,6 +96,10 @@ final class ProducerCheck {
         if (isNew && delayed.delays(state.directory, header, state.producers.hasRoom())) {
             return state.producers.hasRoom() ? DELAYED : NO_MEMORY;
         }
+        Rejection inherited = isNew ? request.predecessor().takeRejection() : null;
+        if (inherited != null) {
+            return new Rejected(inherited);
+        }
         return switch (state.producers.check(header)) {
             case Verdict.InOrder() -> null;
             case Verdict.BeginsTransaction() -> begin(request.origin());

@@ -13,9 +13,14 @@ import org.jspecify.annotations.Nullable;
  *     append returns
  * @param sender identifies the connection; null if unknown
  * @param timer measures the batch's validation and recompression
+ * @param predecessor consulted if the log does not know the producer
  */
 public record AppendRequest(
-        ByteBuffer batches, AppendOrigin origin, @Nullable Object sender, WorkTimer timer) {
+        ByteBuffer batches,
+        AppendOrigin origin,
+        @Nullable Object sender,
+        WorkTimer timer,
+        Predecessor predecessor) {
 
     private static final Object UNKNOWN_SENDER = "unknown";
 
@@ -25,6 +30,11 @@ public record AppendRequest(
 
     public AppendRequest(ByteBuffer batches, AppendOrigin origin, @Nullable Object sender) {
         this(batches, origin, sender, WorkTimer.NONE);
+    }
+
+    public AppendRequest(
+            ByteBuffer batches, AppendOrigin origin, @Nullable Object sender, WorkTimer timer) {
+        this(batches, origin, sender, timer, Predecessor.NOT_REJECTED);
     }
 
     /**
