@@ -119,7 +119,11 @@ final class ProduceHandler implements ApiHandler {
         ByteBuffer records =
                 data.records() instanceof MemoryRecords memory ? memory.buffer() : null;
         RejectedBatches.Batch batch =
-                rejectedBatches.of(byId ? topic.topicId() : topic.name(), data.index(), records);
+                rejectedBatches.of(
+                        exchange.peer(),
+                        byId ? topic.topicId() : topic.name(),
+                        data.index(),
+                        records);
         if (partition == null) {
             Rejection notHere = notFound(byId, topic, data.index());
             operation.reject(

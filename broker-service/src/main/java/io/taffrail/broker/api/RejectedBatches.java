@@ -25,7 +25,10 @@ final class RejectedBatches {
     /** Longer than any valid topic name. */
     private static final int NAME_LENGTH_MAX = 255;
 
-    private record Position(Object topic, int partition, long id, short epoch, int sequence) {}
+    /** Includes the connection, because a closed one can still deliver what the next repeats. */
+    private record Lane(Object connection, Object topic, int partition, long id, short epoch) {}
+
+    private record Position(Lane lane, int sequence) {}
 
     private record Failure(Rejection rejection, long atMs) {}
 
@@ -40,14 +43,20 @@ final class RejectedBatches {
      * @param topic the name or the id, whichever the request has
      * @return null if the records have no sequence numbers
      */
-    @Nullable Batch of(Object topic, int partition, @Nullable ByteBuffer records) {
+    @Nullable Batch of(
+            Object connection, Object topic, int partition, @Nullable ByteBuffer records) {
         if (records == null
                 || records.remaining() < BatchHeader.SIZE_BYTES
                 || topic instanceof String name && name.length() > NAME_LENGTH_MAX) {
             return null;
         }
         var header = new BatchHeader().wrap(records, records.position());
-        return header.hasProducerId() ? new Batch(topic, partition, header) : null;
+        if (!header.hasProducerId()) {
+            return null;
+        }
+        var lane =
+                new Lane(connection, topic, partition, header.producerId(), header.producerEpoch());
+        return new Batch(lane, header);
     }
 
     private synchronized void remember(Position successor, Rejection rejection) {
@@ -74,14 +83,8 @@ final class RejectedBatches {
         private final Position position;
         private final int nextSequence;
 
-        private Batch(Object topic, int partition, BatchHeader header) {
-            this.position =
-                    new Position(
-                            topic,
-                            partition,
-                            header.producerId(),
-                            header.producerEpoch(),
-                            header.baseSequence());
+        private Batch(Lane lane, BatchHeader header) {
+            this.position = new Position(lane, header.baseSequence());
             this.nextSequence = ProducerSequence.plus(header.lastSequence(), 1);
         }
 
@@ -108,14 +111,7 @@ final class RejectedBatches {
         }
 
         private void rememberAs(Rejection rejection) {
-            remember(
-                    new Position(
-                            position.topic,
-                            position.partition,
-                            position.id,
-                            position.epoch,
-                            nextSequence),
-                    rejection);
+            remember(new Position(position.lane, nextSequence), rejection);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.taffrail.broker.partition.LoneBroker;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.WireIds;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ class PipelinedProduceTest {
     private volatile long nowMs = 5_000;
     private short version = 7;
     private long producerId = 7;
+    private LanePurpose connection = LanePurpose.GENERAL;
     private LoneBroker broker;
     private OneHandler producing;
 
@@ -103,6 +105,19 @@ class PipelinedProduceTest {
         assertThat(produceTo("new", 1)).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(produceTo("new", 0)).isEqualTo(NONE);
         assertThat(produceTo("new", 1)).isEqualTo(NONE);
+    }
+
+    @Test
+    void theyDoNotOvertakeOnEitherOfTwoConnections() throws Exception {
+        broker.elect(LoneBroker.OTHER);
+        produce(0);
+        connection = LanePurpose.PRODUCE;
+        produce(0);
+        broker.leadAlone();
+
+        assertThat(produce(1)).containsExactly(NOT_LEADER_OR_FOLLOWER);
+        connection = LanePurpose.GENERAL;
+        assertThat(produce(1)).containsExactly(NOT_LEADER_OR_FOLLOWER);
     }
 
     /** The Java producer then needs OUT_OF_ORDER_SEQUENCE_NUMBER to start a new epoch. */
@@ -178,7 +193,17 @@ class PipelinedProduceTest {
                         .setAcks((short) -1)
                         .setTimeoutMs(5_000)
                         .setTopicData(topics);
-        var response = producing.askExactly(request, version, ProduceResponseData.class);
+        var response =
+                producing
+                        .client()
+                        .sendExactly(
+                                producing.address(),
+                                connection.lane(),
+                                request,
+                                version,
+                                10_000,
+                                ProduceResponseData.class)
+                        .get();
         return Errors.forCode(
                 response.responses().iterator().next().partitionResponses().getFirst().errorCode());
     }

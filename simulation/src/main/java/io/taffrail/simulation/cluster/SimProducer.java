@@ -93,12 +93,11 @@ final class SimProducer {
 
     /**
      * Brokers remember a limited number of recent batches, which must include the oldest
-     * unacknowledged one. Like Kafka, they accept any sequence number from an unknown producer, so
-     * a second batch has no ordering guarantee until the first is acknowledged.
+     * unacknowledged one.
      */
     private boolean isWindowFull() {
         Batch oldest = unacknowledged.peek();
-        return oldest != null && (oldest.index == 0 || batches - oldest.index >= IN_FLIGHT_MAX);
+        return oldest != null && batches - oldest.index >= IN_FLIGHT_MAX;
     }
 
     /** Stops writing new batches. Batches in flight are retried until they are acknowledged. */
@@ -176,6 +175,10 @@ final class SimProducer {
             throw new Violation(
                     "producer %d has %d batches in flight, and partition %d has forgotten one",
                     id, unacknowledged.size(), partition);
+        } else if (error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER) {
+            throw new Violation(
+                    "producer %d sends its batches in order, but partition %d responds: %s",
+                    id, partition, result.errorMessage());
         } else {
             lastRejection = String.valueOf(result.errorMessage());
             note(error);

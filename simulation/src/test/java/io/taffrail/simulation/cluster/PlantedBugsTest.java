@@ -26,6 +26,7 @@ class PlantedBugsTest {
         "corrupt batches are served, broker.storage.segment.BatchVerifier, isIntact, TRUE",
         "corrupt batches are never repaired, broker.partition.ReplicaRepair, onUnreadable, NOTHING",
         "the sequence check is skipped, broker.storage.log.ProducerCheck, check, NOTHING",
+        "a batch passes a rejected one, broker.api.RejectedBatches, remember, NOTHING",
         "producer state is not recovered, broker.storage.log.ProducerRecovery, replay, NOTHING",
         "any live replica is elected, controller.decide.EligibleReplicas, mayBeUnclean, TRUE",
         "an election does not fence, controller.decide.ElectionRules, without, NOTHING",
