@@ -11,15 +11,16 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches of idempotent producers that this broker has rejected with a retriable error. The
- * cause can end while the next batch is in flight, which then gets the same error. Otherwise it
- * would overtake a new producer's first batch, or get OUT_OF_ORDER_SEQUENCE_NUMBER, which is fatal
- * for librdkafka before 2.3 after a lost connection. Thread-safe.
+ * The last batch of each idempotent producer and partition that this broker has rejected with a
+ * retriable error. The cause can end while later batches are in flight, which then get the same
+ * error. Otherwise they would overtake a new producer's first batch, or get
+ * OUT_OF_ORDER_SEQUENCE_NUMBER, which is fatal for librdkafka before 2.3 after a lost connection.
+ * Thread-safe.
  */
 final class RejectedBatches {
 
     // Entries only have to outlast the batches that are in flight.
-    private static final int REMEMBERED_MAX = 4_096;
+    private static final int REMEMBERED_MAX = 16_384;
     private static final long REMEMBERED_MS = 300_000;
 
     /** Longer than any valid topic name. */
@@ -28,12 +29,21 @@ final class RejectedBatches {
     /** Includes the connection, because a closed one can still deliver what the next repeats. */
     private record Lane(Object connection, Object topic, int partition, long id, short epoch) {}
 
-    private record Position(Lane lane, int sequence) {}
+    private record Failure(int sequence, Rejection rejection, long atMs) {
 
-    private record Failure(Rejection rejection, long atMs) {}
+        boolean isOld(long nowMs) {
+            return nowMs - atMs > REMEMBERED_MS;
+        }
+
+        /** Sequences wrap around. */
+        boolean precedes(int other) {
+            return ProducerSequence.distance(sequence, other)
+                    < ProducerSequence.distance(other, sequence);
+        }
+    }
 
     private final Clock clock;
-    private final LinkedHashMap<Position, Failure> bySuccessor = new LinkedHashMap<>();
+    private final LinkedHashMap<Lane, Failure> failures = new LinkedHashMap<>();
 
     RejectedBatches(Clock clock) {
         this.clock = clock;
@@ -47,7 +57,7 @@ final class RejectedBatches {
             Object connection, Object topic, int partition, @Nullable ByteBuffer records) {
         if (records == null
                 || records.remaining() < BatchHeader.SIZE_BYTES
-                || topic instanceof String name && name.length() > NAME_LENGTH_MAX) {
+                || (topic instanceof String name && name.length() > NAME_LENGTH_MAX)) {
             return null;
         }
         var header = new BatchHeader().wrap(records, records.position());
@@ -56,62 +66,53 @@ final class RejectedBatches {
         }
         var lane =
                 new Lane(connection, topic, partition, header.producerId(), header.producerEpoch());
-        return new Batch(lane, header);
+        return new Batch(lane, header.baseSequence());
     }
 
-    private synchronized void remember(Position successor, Rejection rejection) {
+    private synchronized void remember(Lane lane, int sequence, Rejection rejection) {
         long nowMs = clock.nowMs();
-        bySuccessor.putLast(successor, new Failure(rejection, nowMs));
-        while (bySuccessor.size() > REMEMBERED_MAX
-                || isOld(bySuccessor.firstEntry().getValue(), nowMs)) {
-            bySuccessor.pollFirstEntry();
+        failures.putLast(lane, new Failure(sequence, rejection, nowMs));
+        while (failures.size() > REMEMBERED_MAX || failures.firstEntry().getValue().isOld(nowMs)) {
+            failures.pollFirstEntry();
         }
     }
 
-    private synchronized @Nullable Rejection take(Position position) {
-        Failure failure = bySuccessor.remove(position);
-        return failure == null || isOld(failure, clock.nowMs()) ? null : failure.rejection;
-    }
-
-    private static boolean isOld(Failure failure, long nowMs) {
-        return nowMs - failure.atMs > REMEMBERED_MS;
+    /** A sequence that is not later than the rejected one shows that the producer is retrying. */
+    private synchronized @Nullable Rejection inherit(Lane lane, int sequence) {
+        Failure last = failures.remove(lane);
+        if (last == null || last.isOld(clock.nowMs()) || !last.precedes(sequence)) {
+            return null;
+        }
+        remember(lane, sequence, last.rejection);
+        return last.rejection;
     }
 
     /** One attempt to append a batch. It outlives the batch's bytes. */
     final class Batch implements Predecessor {
 
-        private final Position position;
-        private final int nextSequence;
+        private final Lane lane;
+        private final int sequence;
 
-        private Batch(Lane lane, BatchHeader header) {
-            this.position = new Position(lane, header.baseSequence());
-            this.nextSequence = ProducerSequence.plus(header.lastSequence(), 1);
+        private Batch(Lane lane, int sequence) {
+            this.lane = lane;
+            this.sequence = sequence;
         }
 
         @Override
         public @Nullable Rejection takeRejection() {
-            Rejection inherited = take(position);
-            if (inherited != null) {
-                // The next batch may be checked before this one's result is delivered.
-                rememberAs(inherited);
-            }
-            return inherited;
+            return inherit(lane, sequence);
         }
 
         /** Records the rejection, and returns the one that the producer receives. */
         Rejection onRejected(Rejection rejection) {
             if (rejection.reason().isRetriable()) {
-                rememberAs(rejection);
+                remember(lane, sequence, rejection);
             }
             Rejection inherited =
                     rejection.reason() == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER
                             ? takeRejection()
                             : null;
             return inherited == null ? rejection : inherited;
-        }
-
-        private void rememberAs(Rejection rejection) {
-            remember(new Position(position.lane, nextSequence), rejection);
         }
     }
 }

@@ -268,7 +268,11 @@ final class LeaderAppends {
         for (int i = 0; i < results.length; i++) {
             PendingAppend append = admitted.get(i);
             ProducerTransaction transaction = append.transaction();
-            if (transaction != null && isUnconfirmed(results[i])) {
+            // A producer's batches wait in one queue, which keeps their order.
+            if (transaction != null
+                    && (isUnconfirmed(results[i])
+                            || (hasUnknownSchema(append, results[i])
+                                    && transactionStarts.holds(transaction)))) {
                 transactionStarts.hold(append, transaction);
                 continue;
             }

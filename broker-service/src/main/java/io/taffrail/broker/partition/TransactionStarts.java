@@ -67,6 +67,10 @@ final class TransactionStarts {
         return byProducer.isEmpty();
     }
 
+    boolean holds(ProducerTransaction transaction) {
+        return byProducer.containsKey(transaction.producerId());
+    }
+
     /**
      * Returns the appends that may proceed; the others are queued behind their producer's earlier
      * ones.

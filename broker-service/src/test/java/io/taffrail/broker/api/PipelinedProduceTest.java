@@ -39,6 +39,7 @@ class PipelinedProduceTest {
     private volatile long nowMs = 5_000;
     private short version = 7;
     private long producerId = 7;
+    private int valueBytes = 1;
     private LanePurpose connection = LanePurpose.GENERAL;
     private LoneBroker broker;
     private OneHandler producing;
@@ -95,6 +96,25 @@ class PipelinedProduceTest {
         assertThat(endOffset()).isZero();
         assertThat(produce(0, 1, 2)).containsOnly(NONE);
         assertThat(endOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void anInvalidBatchBetweenThemDoesNotLetTheNextOvertake() throws Exception {
+        broker.set("max.message.bytes", "1000");
+        rejectBeforeElection(0);
+        valueBytes = 2_000;
+        assertThat(produce(1)).containsExactly(Errors.MESSAGE_TOO_LARGE);
+        valueBytes = 1;
+
+        assertThat(produce(2)).containsExactly(NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void theSequencesMayWrapAround() throws Exception {
+        rejectBeforeElection(Integer.MAX_VALUE);
+
+        assertThat(produce(0)).containsExactly(NOT_LEADER_OR_FOLLOWER);
+        assertThat(produce(Integer.MAX_VALUE, 0)).containsOnly(NONE);
     }
 
     @Test
@@ -178,7 +198,7 @@ class PipelinedProduceTest {
         var writer =
                 new BatchWriter(Compression.NONE, 1 << 20)
                         .producer(producerId, (short) 0, sequence);
-        writer.append(1_000, new byte[1], new byte[1], List.of());
+        writer.append(1_000, new byte[1], new byte[valueBytes], List.of());
         var records = MemoryRecords.readableRecords(writer.build());
         var topic =
                 new TopicProduceData()

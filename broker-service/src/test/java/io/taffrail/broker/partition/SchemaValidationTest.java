@@ -12,6 +12,7 @@ import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.broker.storage.validation.RecordFault;
 import io.taffrail.kernel.config.SchemaConfigs;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.RecordHeader;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,6 +121,24 @@ class SchemaValidationTest {
         assertThat(heard).startsWith("other at 0", "a at 1");
         registryLoop.fireTimers();
         assertThat(heard).containsExactly("other at 0", "a at 1", "b at 2", "c at 3");
+    }
+
+    @Test
+    void batchesStayInOrderWhileTheyWaitForASchemaAndForTheirTransaction() {
+        news = new CompletableFuture<>();
+        registry.register("orders-value", NEW);
+        var transaction = new OpenTransaction(1, (short) 0, new CompletableFuture<>());
+        broker.beBusy();
+        produceIn(transaction, "a", 0, value(KNOWN));
+        produceIn(transaction, "b", 1, value(NEW));
+        broker.rest();
+        produceIn(transaction, "c", 2, value(KNOWN));
+
+        news.complete(true);
+        transaction.confirm().complete(Optional.empty());
+        registryLoop.fireTimers();
+
+        assertThat(heard).containsExactly("a at 0", "b at 1", "c at 2");
     }
 
     @Test
@@ -305,6 +325,34 @@ class SchemaValidationTest {
                         .producer(producerId, (short) 0, sequence);
         batch.append(TestLog.NOW_MS, null, value, List.of());
         append(name, batch, null);
+    }
+
+    private record OpenTransaction(
+            long producerId, short producerEpoch, CompletableFuture<Optional<Rejection>> confirm)
+            implements ProducerTransaction {
+
+        @Override
+        public Rejection toClient(Rejection rejection) {
+            return rejection;
+        }
+    }
+
+    private void produceIn(OpenTransaction transaction, String name, int sequence, byte[] value) {
+        var batch =
+                new BatchWriter(Compression.NONE, 1 << 20)
+                        .producer(transaction.producerId(), transaction.producerEpoch(), sequence)
+                        .transactional();
+        batch.append(TestLog.NOW_MS, null, value, List.of());
+        broker.partition()
+                .append(
+                        new PendingAppend(
+                                new AppendRequest(batch.build(), AppendOrigin.CLIENT),
+                                Acks.ALL,
+                                System.nanoTime() + 3_600_000_000_000L,
+                                () -> {},
+                                result -> hear(name, result),
+                                null,
+                                transaction));
     }
 
     private void append(String name, BatchWriter batch, @Nullable Precondition precondition) {

@@ -47,7 +47,7 @@ final class ProducerCheck {
             new Rejected(
                     new Rejection(
                             ErrorCode.KAFKA_STORAGE_ERROR,
-                            "an earlier batch of the producer was rejected for lack of disk space or memory: retry that batch first"));
+                            "an earlier batch of the producer was rejected: retry that batch first"));
 
     private final LogState state;
     private final DelayedProducers delayed;
@@ -93,12 +93,12 @@ final class ProducerCheck {
         }
         boolean isNew =
                 request.origin().isClient() && state.producers.entryOf(header.producerId()) == null;
-        if (isNew && delayed.delays(state.directory, header, state.producers.hasRoom())) {
-            return state.producers.hasRoom() ? DELAYED : NO_MEMORY;
-        }
         Rejection inherited = isNew ? request.predecessor().takeRejection() : null;
         if (inherited != null) {
             return new Rejected(inherited);
+        }
+        if (isNew && delayed.delays(state.directory, header, state.producers.hasRoom())) {
+            return state.producers.hasRoom() ? DELAYED : NO_MEMORY;
         }
         return switch (state.producers.check(header)) {
             case Verdict.InOrder() -> null;
