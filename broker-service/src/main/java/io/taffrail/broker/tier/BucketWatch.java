@@ -65,7 +65,7 @@ final class BucketWatch {
     private volatile Finding finding;
 
     /**
-     * @param brokers those that have a mark; null before the first listing
+     * @param brokers those whose registered process has a mark; null before the first listing
      * @param mayDeleteUntilMs by the stopwatch
      * @param failure why the last round failed, or null
      * @param rival why another cluster seems to use the folder, or null
@@ -98,7 +98,7 @@ final class BucketWatch {
                         ports.incarnationId(),
                         image.recovery().times().lastMs(),
                         intervalMs,
-                        sequence++);
+                        sequence);
         long begunMs = ports.stopwatchMs();
         var names = new ArrayList<String>();
         var _ =
@@ -153,9 +153,9 @@ final class BucketWatch {
             }
             long firstMs = seenMs.getOrDefault(name, ports.stopwatchMs());
             seen.put(name, firstMs);
-            brokers.add(mark.nodeId());
 
             if (mark.incarnationId().equals(own.incarnationId())) {
+                brokers.add(mark.nodeId());
                 if (!name.equals(own.toString())) {
                     obsolete.add(name);
                 }
@@ -164,6 +164,10 @@ final class BucketWatch {
             boolean isRegistered = mark.isRegistered(image);
             boolean isStale = begunMs - firstMs > STALE_INTERVALS * mark.intervalMs();
             isAlone &= isRegistered;
+            if (isRegistered) {
+                // An earlier process of the broker may have had another URL.
+                brokers.add(mark.nodeId());
+            }
             Long firstSequence = firstSequences.get(mark.incarnationId());
             if (firstSequence != null && !isRegistered) {
                 sequences.put(mark.incarnationId(), firstSequence);
@@ -176,7 +180,10 @@ final class BucketWatch {
                 obsolete.add(name);
             }
         }
-        seenMs = seen;
+        // Without a controller, a process cannot know whether it still belongs to the cluster. Its
+        // mark keeps its name, so that nobody takes it for a copy's, and no other mark ages.
+        sequence += isCurrent ? 1 : 0;
+        seenMs = isCurrent ? seen : Map.of();
         firstSequences = sequences;
         Set<Integer> absentNow = activeBrokersExcept(brokers);
         strangers = absentNow.stream().filter(absent::contains).collect(Collectors.toSet());

@@ -34,7 +34,7 @@ final class StoreCheck {
                     if (listing.names().isEmpty()) {
                         return CompletableFuture.failedFuture(
                                 new RemoteStorageException(
-                                        "%s has none of this cluster's uploaded records: check %s, or copy the objects there"
+                                        "%s has none of this cluster's uploaded records: check %s, or copy the objects there. If they are lost, purge or delete the tiered topics"
                                                 .formatted(bucket.url(), TierConfigs.URL),
                                         false));
                     }

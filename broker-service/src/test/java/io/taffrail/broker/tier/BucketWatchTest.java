@@ -126,6 +126,35 @@ class BucketWatchTest {
     }
 
     @Test
+    void theMarkOfABrokersEarlierProcessDoesNotShowWhichStoreItUsesNow() {
+        mark(2, 0);
+        register(2, new UUID(0, 3));
+        tiering.begin();
+        store.time.pass(5_000);
+
+        assertThat(tiering.uploadObstacle(List.of(1, 2))).startsWith("brokers [2] have not");
+    }
+
+    @Test
+    void withoutAControllerNoMarkIsRenewedOrAges() {
+        register(2, OTHER);
+        mark(2, 0);
+        tiering.begin();
+        store.time.pass(1_000);
+        store.hasController = false;
+        store.time.pass(TierFixture.INTERVAL_MS);
+        List<String> marks = List.copyOf(store.objects.keySet());
+
+        store.time.pass(20 * TierFixture.INTERVAL_MS);
+        assertThat(store.objects.keySet()).isNotEmpty().containsExactlyElementsOf(marks);
+
+        store.hasController = true;
+        store.time.pass(3 * TierFixture.INTERVAL_MS);
+        assertThat(store.objects).hasSize(2).doesNotContainKey(marks.getFirst());
+        assertThat(tiering.uploadObstacle(List.of(1, 2))).isNull();
+    }
+
+    @Test
     void aBrokerThatNeverWritesAMarkStopsUploads() {
         register(2, OTHER);
         tiering.begin();

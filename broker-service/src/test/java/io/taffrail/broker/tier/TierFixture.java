@@ -30,6 +30,7 @@ final class TierFixture implements Bucket {
     final List<String> downloads = new ArrayList<>();
     final Map<NodeMemory.Use, SharedPool> pools = new EnumMap<>(NodeMemory.Use.class);
     final Tiering tiering;
+    boolean hasController = true;
     MetadataImage image = MetadataImage.EMPTY.evolve(new MetadataEvent.ClusterCreated("c"), 1);
 
     TierFixture(TierLimits limits, long poolBytes) {
@@ -46,7 +47,7 @@ final class TierFixture implements Bucket {
                                 use -> pools.computeIfAbsent(use, _ -> new SharedPool(poolBytes)),
                                 limits,
                                 () -> image,
-                                () -> CompletableFuture.completedFuture(true),
+                                () -> CompletableFuture.completedFuture(hasController),
                                 _ -> new CompletableFuture<>(),
                                 () -> INTERVAL_MS));
     }
