@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -65,13 +64,13 @@ final class BucketWatch {
     private volatile Finding finding;
 
     /**
-     * @param brokers those whose registered process has a mark; null before the first listing
+     * @param marks those of the last listing; null before the first
      * @param mayDeleteUntilMs by the stopwatch
      * @param failure why the last round failed, or null
      * @param rival why another cluster seems to use the folder, or null
      */
     private record Finding(
-            @Nullable Set<Integer> brokers,
+            @Nullable List<BrokerMark> marks,
             long mayDeleteUntilMs,
             @Nullable String failure,
             @Nullable String rival) {}
@@ -98,7 +97,7 @@ final class BucketWatch {
                         ports.incarnationId(),
                         image.recovery().times().lastMs(),
                         intervalMs,
-                        sequence);
+                        sequence++);
         long begunMs = ports.stopwatchMs();
         var names = new ArrayList<String>();
         var _ =
@@ -141,7 +140,7 @@ final class BucketWatch {
             BrokerMark own, List<String> names, boolean isCurrent, long begunMs) {
         MetadataImage image = ports.image().get();
         var seen = new HashMap<String, Long>();
-        var brokers = new TreeSet<Integer>();
+        var marks = new ArrayList<BrokerMark>();
         var sequences = new HashMap<UUID, Long>();
         var obsolete = new ArrayList<String>();
         boolean isAlone = isCurrent && own.isRegistered(image) && names.contains(own.toString());
@@ -153,9 +152,9 @@ final class BucketWatch {
             }
             long firstMs = seenMs.getOrDefault(name, ports.stopwatchMs());
             seen.put(name, firstMs);
+            marks.add(mark);
 
             if (mark.incarnationId().equals(own.incarnationId())) {
-                brokers.add(mark.nodeId());
                 if (!name.equals(own.toString())) {
                     obsolete.add(name);
                 }
@@ -164,10 +163,6 @@ final class BucketWatch {
             boolean isRegistered = mark.isRegistered(image);
             boolean isStale = begunMs - firstMs > STALE_INTERVALS * mark.intervalMs();
             isAlone &= isRegistered;
-            if (isRegistered) {
-                // An earlier process of the broker may have had another URL.
-                brokers.add(mark.nodeId());
-            }
             Long firstSequence = firstSequences.get(mark.incarnationId());
             if (firstSequence != null && !isRegistered) {
                 sequences.put(mark.incarnationId(), firstSequence);
@@ -180,12 +175,9 @@ final class BucketWatch {
                 obsolete.add(name);
             }
         }
-        // Without a controller, a process cannot know whether it still belongs to the cluster. Its
-        // mark keeps its name, so that nobody takes it for a copy's, and no other mark ages.
-        sequence += isCurrent ? 1 : 0;
-        seenMs = isCurrent ? seen : Map.of();
+        seenMs = seen;
         firstSequences = sequences;
-        Set<Integer> absentNow = activeBrokersExcept(brokers);
+        Set<Integer> absentNow = activeBrokersExcept(brokersOf(marks));
         strangers = absentNow.stream().filter(absent::contains).collect(Collectors.toSet());
         absent = absentNow;
         boolean isRecorded = names.stream().anyMatch(name -> name.startsWith(COPY_RECORD));
@@ -196,7 +188,7 @@ final class BucketWatch {
         }
         finding =
                 new Finding(
-                        brokers,
+                        marks,
                         begunMs
                                 + (isAlone && rival == null
                                         ? VALID_INTERVALS * own.intervalMs()
@@ -237,7 +229,7 @@ final class BucketWatch {
         } else if (why == null && last.failure != null) {
             LOG.info("the object store is available again");
         }
-        finding = new Finding(last.brokers, last.mayDeleteUntilMs, why, last.rival);
+        finding = new Finding(last.marks, last.mayDeleteUntilMs, why, last.rival);
         awaitRound(intervalMs);
         afterRound.run();
     }
@@ -253,8 +245,8 @@ final class BucketWatch {
                     Finding last = finding;
                     if (stepMs < remainingMs
                             && last.failure == null
-                            && last.brokers != null
-                            && activeBrokersExcept(last.brokers).isEmpty()) {
+                            && last.marks != null
+                            && activeBrokersExcept(brokersOf(last.marks)).isEmpty()) {
                         awaitRound(remainingMs - stepMs);
                     } else {
                         round();
@@ -267,13 +259,23 @@ final class BucketWatch {
      * mark.
      */
     boolean hasChecked(int brokerId) {
-        Set<Integer> marked = finding.brokers;
+        Set<Integer> marked = brokers();
         return marked != null && (marked.contains(brokerId) || strangers.contains(brokerId));
     }
 
     /** The brokers that are known to use this store; null until the first listing. */
     @Nullable Set<Integer> brokers() {
-        return finding.brokers;
+        List<BrokerMark> marks = finding.marks;
+        return marks == null ? null : brokersOf(marks);
+    }
+
+    /** Only a broker's current process counts, because an earlier one may have had another URL. */
+    private Set<Integer> brokersOf(List<BrokerMark> marks) {
+        MetadataImage image = ports.image().get();
+        return marks.stream()
+                .filter(mark -> mark.isRegistered(image))
+                .map(BrokerMark::nodeId)
+                .collect(Collectors.toSet());
     }
 
     @Nullable String failure() {

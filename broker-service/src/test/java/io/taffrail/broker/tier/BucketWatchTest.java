@@ -136,22 +136,29 @@ class BucketWatchTest {
     }
 
     @Test
-    void withoutAControllerNoMarkIsRenewedOrAges() {
+    void uploadsWaitForTheMarkOfABrokerThatHasRestarted() {
         register(2, OTHER);
         mark(2, 0);
         tiering.begin();
         store.time.pass(1_000);
-        store.hasController = false;
-        store.time.pass(TierFixture.INTERVAL_MS);
-        List<String> marks = List.copyOf(store.objects.keySet());
-
-        store.time.pass(20 * TierFixture.INTERVAL_MS);
-        assertThat(store.objects.keySet()).isNotEmpty().containsExactlyElementsOf(marks);
-
-        store.hasController = true;
-        store.time.pass(3 * TierFixture.INTERVAL_MS);
-        assertThat(store.objects).hasSize(2).doesNotContainKey(marks.getFirst());
         assertThat(tiering.uploadObstacle(List.of(1, 2))).isNull();
+
+        register(2, new UUID(0, 3));
+
+        assertThat(tiering.isChecked(List.of(1, 2))).isFalse();
+    }
+
+    /** Otherwise a copy of the cluster would remove it as stale, and then delete the objects. */
+    @Test
+    void theMarkIsRenewedWithoutAController() {
+        store.hasController = false;
+        tiering.begin();
+        store.time.pass(1_000);
+        String first = store.objects.firstKey();
+
+        store.time.pass(2 * TierFixture.INTERVAL_MS);
+
+        assertThat(store.objects).hasSize(1).doesNotContainKey(first);
     }
 
     @Test
