@@ -1,7 +1,6 @@
 package io.taffrail.simulation.backup;
 
 import io.taffrail.backup.kafka.Administration;
-import io.taffrail.backup.kafka.Administration.Commit;
 import io.taffrail.backup.kafka.Connections;
 import io.taffrail.backup.kafka.Logs;
 import io.taffrail.backup.kafka.PartitionRef;
@@ -39,6 +38,10 @@ import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
@@ -195,18 +198,35 @@ public final class Clients {
         }
         switch (mark) {
             case LOG_START -> new Logs(router).deleteBefore(partition, offset);
-            case GROUP ->
-                    new Administration(router)
-                            .commit(
-                                    GROUP,
-                                    List.of(
-                                            new Commit(
-                                                    partition.topic(),
-                                                    partition.number(),
-                                                    offset,
-                                                    "")));
+            case GROUP -> require(router.retry("commit", () -> commit(partition, offset)));
             case QUEUE -> require(queue(partition, Action.RESET, offset).error() == null);
         }
+    }
+
+    /**
+     * Names the topic by its ID, so that a late commit does not apply to a recreated topic.
+     *
+     * @return false if the topic is gone
+     */
+    private boolean commit(PartitionRef partition, long offset) throws IOException {
+        var position =
+                new OffsetCommitRequestPartition()
+                        .setPartitionIndex(partition.number())
+                        .setCommittedOffset(offset);
+        var topic =
+                new OffsetCommitRequestTopic()
+                        .setTopicId(WireIds.wire(partition.topicId()))
+                        .setPartitions(List.of(position));
+        var request = new OffsetCommitRequestData().setGroupId(GROUP).setTopics(List.of(topic));
+        short error =
+                ((OffsetCommitResponseData) connections.send(site.gateway(), request, (short) 10))
+                        .topics()
+                        .getFirst()
+                        .partitions()
+                        .getFirst()
+                        .errorCode();
+        require(error == 0 || site.image().topic(partition.topicId()) == null);
+        return error == 0;
     }
 
     private QueueResult queue(PartitionRef partition, Action action, long offset)
