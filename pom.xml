@@ -21,17 +21,18 @@
     <module>common/service</module>
     <module>common/operations</module>
     <module>common/sql</module>
-    <module>common/store</module>
+    <module>common/object-store</module>
     <module>controller-service</module>
     <module>broker-service</module>
     <module>schema-registry</module>
     <module>gateway-service</module>
     <module>web-ui</module>
     <module>standalone</module>
-    <module>backup</module>
+    <module>copy</module>
     <module>cli</module>
     <module>system-tests</module>
     <module>simulation</module>
+    <module>faults</module>
     <module>bench</module>
     <module>deploy</module>
   </modules>
@@ -120,10 +121,11 @@
       <dependency><groupId>io.taffrail</groupId><artifactId>schema-rules</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>web-ui</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>standalone</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.taffrail</groupId><artifactId>store</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.taffrail</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.taffrail</groupId><artifactId>object-store</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.taffrail</groupId><artifactId>copy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.taffrail</groupId><artifactId>faults</artifactId><version>${project.version}</version></dependency>
 
       <!-- Pinned ahead of Boot's bill of materials: the wire codec decides what we can speak. -->
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>

@@ -23,8 +23,8 @@ fail() { say "$*"; exit 1; }
 build() {
   (cd "$home" && ./taffrail build) >&2
   say "building the loads …"
-  rm -rf "$target/lib"
-  (cd "$home" && mvn -q -Pquick -DskipTests -pl bench -am package) >&2
+  rm -rf "$target/lib" "$home/faults/target/lib"
+  (cd "$home" && mvn -q -Pquick -DskipTests -pl bench,faults -am package) >&2
   touch "$target/.built"
 }
 

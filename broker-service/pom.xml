@@ -13,7 +13,7 @@
     <dependency><groupId>io.taffrail</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>service</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>schema-model</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>store</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>object-store</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>

@@ -17,7 +17,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.taffrail</groupId><artifactId>backup</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>copy</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>broker-service</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>controller-service</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId></dependency>

@@ -22,8 +22,7 @@ class ArchitectureTest {
                         "io.taffrail.bench.load",
                         "io.taffrail.bench.capacity",
                         "io.taffrail.bench.sockets",
-                        "io.taffrail.bench.subscribers",
-                        "io.taffrail.bench.faults")
+                        "io.taffrail.bench.subscribers")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

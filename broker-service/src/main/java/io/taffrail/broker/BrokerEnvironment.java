@@ -2,13 +2,13 @@ package io.taffrail.broker;
 
 import io.taffrail.broker.compactor.CompactionRunner;
 import io.taffrail.broker.compactor.CompactorSettings;
+import io.taffrail.broker.logdirs.LogWork;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.volume.OpenFiles;
-import io.taffrail.broker.store.LogWork;
 import io.taffrail.broker.tier.Bucket;
 import io.taffrail.broker.tier.TierLimits;
 import io.taffrail.kernel.access.AccessRules;

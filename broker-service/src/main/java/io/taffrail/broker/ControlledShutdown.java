@@ -1,10 +1,10 @@
 package io.taffrail.broker;
 
 import io.taffrail.broker.compactor.CompactionRunner;
+import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.storage.PartitionName;
-import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.link.ControllerLink;
 import java.io.IOException;

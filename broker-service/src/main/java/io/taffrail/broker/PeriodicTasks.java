@@ -1,10 +1,10 @@
 package io.taffrail.broker;
 
+import io.taffrail.broker.logdirs.HungDisks;
+import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.partition.LastContacts;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.PauseDetector;
-import io.taffrail.broker.store.HungDisks;
-import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TierConfigs;

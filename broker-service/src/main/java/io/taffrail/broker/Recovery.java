@@ -1,5 +1,7 @@
 package io.taffrail.broker;
 
+import io.taffrail.broker.logdirs.LogDirStore;
+import io.taffrail.broker.logdirs.LogWork;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.recovery.DoubtLedger;
@@ -8,8 +10,6 @@ import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogDirs;
 import io.taffrail.broker.storage.volume.VolumeLimits;
-import io.taffrail.broker.store.LogDirStore;
-import io.taffrail.broker.store.LogWork;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.MetadataImage;

@@ -1,8 +1,9 @@
 package io.taffrail.broker;
 
 import io.taffrail.broker.tier.Bucket;
-import io.taffrail.store.RandomAccessStore;
-import io.taffrail.store.StoreException;
+import io.taffrail.objectstore.Listing;
+import io.taffrail.objectstore.RandomAccessStore;
+import io.taffrail.objectstore.StoreException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -102,12 +103,7 @@ final class StoreBucket implements Bucket {
 
     @Override
     public CompletableFuture<Listing> list(String prefix, String after) {
-        return call(
-                isMark(prefix) ? marks : cleanups,
-                store -> {
-                    RandomAccessStore.Page page = store.listFolder(prefix, after);
-                    return new Listing(page.names(), page.hasMore());
-                });
+        return call(isMark(prefix) ? marks : cleanups, store -> store.listFolder(prefix, after));
     }
 
     @Override

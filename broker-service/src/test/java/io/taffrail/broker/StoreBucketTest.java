@@ -3,8 +3,8 @@ package io.taffrail.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.store.DirectoryStore;
-import io.taffrail.store.RandomAccessStore;
+import io.taffrail.objectstore.DirectoryStore;
+import io.taffrail.objectstore.RandomAccessStore;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

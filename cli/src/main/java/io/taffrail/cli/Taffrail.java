@@ -1,6 +1,5 @@
 package io.taffrail.cli;
 
-import io.taffrail.backup.run.BackupException;
 import io.taffrail.certificate.TrustedAuthorities;
 import io.taffrail.cli.access.ApiKeyCommand;
 import io.taffrail.cli.access.QuotaCommand;
@@ -25,8 +24,9 @@ import io.taffrail.cli.gateway.WebhookCommand;
 import io.taffrail.cli.registry.SchemaCommand;
 import io.taffrail.cli.secure.SecureCommand;
 import io.taffrail.cli.sql.ProcessMemory;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.objectstore.StoreException;
 import io.taffrail.plan.PlanException;
-import io.taffrail.store.StoreException;
 import io.taffrail.text.TextException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -226,7 +226,7 @@ public final class Taffrail {
         boolean isExpected =
                 innermost instanceof KafkaException
                         || innermost instanceof CommandFailure
-                        || innermost instanceof BackupException
+                        || innermost instanceof CopyException
                         || innermost instanceof StoreException
                         || innermost instanceof TextException
                         || innermost instanceof PlanException;

@@ -1,12 +1,12 @@
 package io.taffrail.broker.api;
 
+import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.queue.Queues;
 import io.taffrail.broker.queue.api.QueueHandlers;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.broker.storage.compact.CompactorActivity;
-import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.broker.tier.Tiering;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.config.EffectiveConfigs;

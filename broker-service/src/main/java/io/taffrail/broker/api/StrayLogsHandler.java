@@ -1,11 +1,11 @@
 package io.taffrail.broker.api;
 
+import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.StrayAdoption;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.directory.StrayLog;
-import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;

@@ -1,10 +1,10 @@
 package io.taffrail.broker.app;
 
-import io.taffrail.store.GivenS3Options;
-import io.taffrail.store.Purpose;
-import io.taffrail.store.S3Options;
-import io.taffrail.store.StoreException;
-import io.taffrail.store.StoreLocation;
+import io.taffrail.objectstore.GivenS3Options;
+import io.taffrail.objectstore.Purpose;
+import io.taffrail.objectstore.S3Options;
+import io.taffrail.objectstore.StoreException;
+import io.taffrail.objectstore.StoreLocation;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;

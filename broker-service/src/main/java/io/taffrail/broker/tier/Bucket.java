@@ -1,6 +1,6 @@
 package io.taffrail.broker.tier;
 
-import java.util.List;
+import io.taffrail.objectstore.Listing;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +12,6 @@ import org.jspecify.annotations.Nullable;
 public interface Bucket {
     /** The folder of the brokers' marks, below that of their cluster. */
     String MARKS = "brokers/";
-
-    /**
-     * @param names in ascending order, without the prefix; a name that ends with a slash is a
-     *     folder
-     * @param hasMore whether greater names may exist; never with an empty list
-     */
-    record Listing(List<String> names, boolean hasMore) {}
 
     /** Completes once the first {@code length} bytes are stored durably. */
     CompletableFuture<Void> put(String key, byte[] bytes, int length);

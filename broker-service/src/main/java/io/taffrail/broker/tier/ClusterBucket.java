@@ -2,6 +2,7 @@ package io.taffrail.broker.tier;
 
 import io.taffrail.broker.tier.TierCounters.Request;
 import io.taffrail.kernel.config.TierConfigs;
+import io.taffrail.objectstore.Listing;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

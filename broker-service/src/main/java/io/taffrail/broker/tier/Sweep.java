@@ -1,6 +1,7 @@
 package io.taffrail.broker.tier;
 
 import io.taffrail.kernel.metadata.TierImage;
+import io.taffrail.objectstore.Listing;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -103,7 +104,7 @@ public final class Sweep {
                 && name.endOffset() <= Math.min(checkedEndOffset, tier.endOffset());
     }
 
-    private boolean advance(TierImage tier, Bucket.Listing listing) {
+    private boolean advance(TierImage tier, Listing listing) {
         if (!listing.names().isEmpty()) {
             after = listing.names().getLast();
             ObjectName last = ObjectName.parse(after);

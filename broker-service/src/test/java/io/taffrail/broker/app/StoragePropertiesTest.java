@@ -3,7 +3,7 @@ package io.taffrail.broker.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.store.StoreLocation;
+import io.taffrail.objectstore.StoreLocation;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

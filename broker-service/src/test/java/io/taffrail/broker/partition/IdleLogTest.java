@@ -2,12 +2,12 @@ package io.taffrail.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.directory.LogDirs;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
-import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.PartitionImage;
 import java.io.IOException;

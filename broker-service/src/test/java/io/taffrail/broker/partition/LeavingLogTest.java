@@ -3,13 +3,13 @@ package io.taffrail.broker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.directory.LogDirs;
 import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
-import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Path;

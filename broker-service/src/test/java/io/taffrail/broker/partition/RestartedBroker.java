@@ -1,5 +1,6 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.recovery.DoubtLedger;
 import io.taffrail.broker.recovery.StartCheck;
 import io.taffrail.broker.storage.directory.LogDirs;
@@ -8,7 +9,6 @@ import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
-import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.ConfigResource;

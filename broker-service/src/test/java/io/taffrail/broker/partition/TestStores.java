@@ -1,11 +1,11 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.recovery.DoubtLedger;
 import io.taffrail.broker.recovery.StartCheck;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirs;
 import io.taffrail.broker.storage.directory.ThreadedCommit;
-import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;

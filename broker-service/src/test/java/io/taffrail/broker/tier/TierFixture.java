@@ -8,6 +8,7 @@ import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TierImage;
+import io.taffrail.objectstore.Listing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -108,9 +109,9 @@ final class TierFixture implements Bucket {
     }
 
     @Override
-    public CompletableFuture<Bucket.Listing> list(String prefix, String after) {
+    public CompletableFuture<Listing> list(String prefix, String after) {
         return later(() ->
-                new Bucket.Listing(
+                new Listing(
                         objects.tailMap(prefix + after, false).keySet().stream()
                                 .filter(key -> key.startsWith(prefix))
                                 .map(key -> key.substring(prefix.length()))

@@ -1,26 +1,26 @@
 package io.taffrail.cli.backup;
 
-import io.taffrail.backup.Backup;
-import io.taffrail.backup.BackupOptions;
-import io.taffrail.backup.Deletion;
-import io.taffrail.backup.Keep;
-import io.taffrail.backup.Manifest;
-import io.taffrail.backup.Repository;
-import io.taffrail.backup.Secrets;
-import io.taffrail.backup.Selection;
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.kafka.SocketConnections;
-import io.taffrail.backup.run.BackupException;
-import io.taffrail.backup.run.Run;
-import io.taffrail.backup.run.Schedule;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.command.Units;
+import io.taffrail.copy.backup.Backup;
+import io.taffrail.copy.backup.BackupOptions;
+import io.taffrail.copy.backup.Deletion;
+import io.taffrail.copy.backup.Keep;
+import io.taffrail.copy.backup.Manifest;
+import io.taffrail.copy.backup.Repository;
+import io.taffrail.copy.backup.Secrets;
+import io.taffrail.copy.backup.Selection;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.SocketConnections;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.copy.run.Run;
+import io.taffrail.copy.run.Schedule;
+import io.taffrail.objectstore.ObjectStore;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.Times;
-import io.taffrail.store.ObjectStore;
 import io.taffrail.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +117,7 @@ final class BackupCreateCommand implements Callable<Integer> {
                     try {
                         attempt(selected);
                         return true;
-                    } catch (BackupException e) {
+                    } catch (CopyException e) {
                         System.err.println("taffrail: " + e.getMessage());
                         return false;
                     }
@@ -175,7 +175,7 @@ final class BackupCreateCommand implements Callable<Integer> {
         try {
             report(ProgressLine.during(run, backup::expire));
             return 0;
-        } catch (BackupException e) {
+        } catch (CopyException e) {
             System.err.println(
                     "taffrail: The backup is complete, but the expiry of older ones failed. "
                             + e.getMessage());

@@ -1,9 +1,9 @@
 package io.taffrail.cli.backup;
 
-import io.taffrail.backup.run.Limits;
-import io.taffrail.backup.run.Run;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Units;
+import io.taffrail.copy.run.Limits;
+import io.taffrail.copy.run.Run;
 import io.taffrail.plan.Times;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,15 +1,15 @@
 package io.taffrail.cli.backup;
 
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.kafka.SocketConnections;
-import io.taffrail.backup.mirror.Mirror;
-import io.taffrail.backup.mirror.TopicStatus;
-import io.taffrail.backup.mirror.Verification;
-import io.taffrail.backup.run.Limits;
-import io.taffrail.backup.run.Run;
 import io.taffrail.cli.command.Interruption;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.SocketConnections;
+import io.taffrail.copy.mirror.Mirror;
+import io.taffrail.copy.mirror.TopicStatus;
+import io.taffrail.copy.mirror.Verification;
+import io.taffrail.copy.run.Limits;
+import io.taffrail.copy.run.Run;
 import io.taffrail.plan.Effect;
 import io.taffrail.text.TextFile;
 import java.time.Instant;

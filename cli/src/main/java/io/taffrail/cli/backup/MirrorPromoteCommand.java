@@ -1,11 +1,11 @@
 package io.taffrail.cli.backup;
 
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.mirror.Promotion;
-import io.taffrail.backup.mirror.TopicStatus;
-import io.taffrail.backup.run.Run;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.mirror.Promotion;
+import io.taffrail.copy.mirror.TopicStatus;
+import io.taffrail.copy.run.Run;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Times;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.taffrail.cli.backup;
 
-import io.taffrail.backup.mirror.MirrorOptions;
+import io.taffrail.copy.mirror.MirrorOptions;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;

@@ -1,10 +1,10 @@
 package io.taffrail.cli.backup;
 
-import io.taffrail.backup.run.Progress;
-import io.taffrail.backup.run.Run;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Terminal;
 import io.taffrail.cli.command.Units;
+import io.taffrail.copy.run.Progress;
+import io.taffrail.copy.run.Run;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

@@ -1,12 +1,12 @@
 package io.taffrail.cli.backup;
 
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.kafka.SocketConnections;
 import io.taffrail.cli.command.ClientSecurity;
 import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Profile;
 import io.taffrail.cli.command.Profiles;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.SocketConnections;
 import java.nio.file.Path;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.taffrail.cli.backup;
 
-import io.taffrail.backup.Secrets;
-import io.taffrail.backup.run.BackupException;
-import io.taffrail.store.GivenS3Options;
-import io.taffrail.store.ObjectStore;
-import io.taffrail.store.Purpose;
-import io.taffrail.store.S3Options;
-import io.taffrail.store.StoreException;
-import io.taffrail.store.StoreLocation;
+import io.taffrail.copy.backup.Secrets;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.objectstore.GivenS3Options;
+import io.taffrail.objectstore.ObjectStore;
+import io.taffrail.objectstore.Purpose;
+import io.taffrail.objectstore.S3Options;
+import io.taffrail.objectstore.StoreException;
+import io.taffrail.objectstore.StoreLocation;
 import io.taffrail.text.TextFile;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -62,7 +62,7 @@ public final class TargetOptions {
         try {
             return StoreLocation.of(url, options, Purpose.BACKUP, System.getenv()).open();
         } catch (StoreException e) {
-            throw new BackupException("%s", String.valueOf(e.getMessage()));
+            throw new CopyException("%s", String.valueOf(e.getMessage()));
         }
     }
 

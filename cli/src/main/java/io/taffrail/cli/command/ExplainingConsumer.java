@@ -1,6 +1,6 @@
 package io.taffrail.cli.command;
 
-import io.taffrail.backup.kafka.StorageProblems;
+import io.taffrail.copy.kafka.StorageProblems;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

@@ -1,22 +1,22 @@
 package io.taffrail.cli.doctor;
 
-import io.taffrail.backup.Backup;
-import io.taffrail.backup.BackupOptions;
-import io.taffrail.backup.Repository;
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.kafka.SocketConnections;
-import io.taffrail.backup.run.BackupException;
-import io.taffrail.backup.run.Limits;
-import io.taffrail.backup.run.Run;
 import io.taffrail.cli.backup.TargetOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.StorageSettings;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.doctor.StepResult.Outcome;
-import io.taffrail.store.ObjectStore;
-import io.taffrail.store.StoreException;
-import io.taffrail.store.StoreLocation;
+import io.taffrail.copy.backup.Backup;
+import io.taffrail.copy.backup.BackupOptions;
+import io.taffrail.copy.backup.Repository;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.SocketConnections;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.copy.run.Limits;
+import io.taffrail.copy.run.Run;
+import io.taffrail.objectstore.ObjectStore;
+import io.taffrail.objectstore.StoreException;
+import io.taffrail.objectstore.StoreLocation;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -118,7 +118,7 @@ public final class DoctorCommand implements Callable<Integer> {
                                         + store.url()
                                         + " can be written, read, listed and deleted"));
             }
-        } catch (StoreException | BackupException e) {
+        } catch (StoreException | CopyException e) {
             return Optional.of(
                     StepResult.failed(
                             "storage",
@@ -145,7 +145,7 @@ public final class DoctorCommand implements Callable<Integer> {
                     "the cluster can be read, and objects in "
                             + store.url()
                             + " can be written, read, listed and deleted");
-        } catch (BackupException e) {
+        } catch (CopyException e) {
             return StepResult.failed(
                     "backup", String.valueOf(e.getMessage()), "See docs/guides/backup.md.");
         }

@@ -1,22 +1,22 @@
 package io.taffrail.simulation.backup;
 
-import io.taffrail.backup.Backup;
-import io.taffrail.backup.BackupOptions;
-import io.taffrail.backup.Deletion;
-import io.taffrail.backup.Keep;
-import io.taffrail.backup.Manifest;
-import io.taffrail.backup.Repository;
-import io.taffrail.backup.Restore;
-import io.taffrail.backup.RestoreOptions;
-import io.taffrail.backup.Secrets;
-import io.taffrail.backup.Selection;
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.kafka.PartitionRef;
-import io.taffrail.backup.run.BackupException;
-import io.taffrail.backup.run.Run;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
+import io.taffrail.copy.backup.Backup;
+import io.taffrail.copy.backup.BackupOptions;
+import io.taffrail.copy.backup.Deletion;
+import io.taffrail.copy.backup.Keep;
+import io.taffrail.copy.backup.Manifest;
+import io.taffrail.copy.backup.Repository;
+import io.taffrail.copy.backup.Restore;
+import io.taffrail.copy.backup.RestoreOptions;
+import io.taffrail.copy.backup.Secrets;
+import io.taffrail.copy.backup.Selection;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.client.NodeAddress;
@@ -194,7 +194,7 @@ public final class BackupSimulation {
         } catch (Crash e) {
             crashes++;
             return "";
-        } catch (BackupException e) {
+        } catch (CopyException e) {
             return e.getMessage();
         }
     }

@@ -1,12 +1,12 @@
 package io.taffrail.simulation.backup;
 
-import io.taffrail.backup.kafka.Administration;
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.kafka.Logs;
-import io.taffrail.backup.kafka.PartitionRef;
-import io.taffrail.backup.kafka.Router;
-import io.taffrail.backup.run.BackupException;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
+import io.taffrail.copy.kafka.Administration;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.Logs;
+import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.run.CopyException;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -135,7 +135,7 @@ public final class Clients {
         try {
             step.run();
             return true;
-        } catch (IOException | BackupException | Router.TopicDeleted e) {
+        } catch (IOException | CopyException | Router.TopicDeleted e) {
             site.sleeper.sleep(50);
             return false;
         }

@@ -1,6 +1,6 @@
 package io.taffrail.simulation.backup;
 
-import io.taffrail.store.ObjectStore;
+import io.taffrail.objectstore.ObjectStore;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

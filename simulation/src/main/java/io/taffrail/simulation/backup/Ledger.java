@@ -1,7 +1,7 @@
 package io.taffrail.simulation.backup;
 
-import io.taffrail.backup.Manifest;
-import io.taffrail.backup.kafka.PartitionRef;
+import io.taffrail.copy.backup.Manifest;
+import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.simulation.cluster.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

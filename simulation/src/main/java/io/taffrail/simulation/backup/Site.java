@@ -1,11 +1,11 @@
 package io.taffrail.simulation.backup;
 
-import io.taffrail.backup.kafka.Administration;
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.kafka.Router;
-import io.taffrail.backup.run.Limits;
-import io.taffrail.backup.run.Run;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
+import io.taffrail.copy.kafka.Administration;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.run.Limits;
+import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;

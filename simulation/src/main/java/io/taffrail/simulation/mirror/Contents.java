@@ -1,11 +1,11 @@
 package io.taffrail.simulation.mirror;
 
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.kafka.Logs;
-import io.taffrail.backup.kafka.Logs.Fetched;
-import io.taffrail.backup.kafka.PartitionRef;
-import io.taffrail.backup.kafka.Router;
-import io.taffrail.backup.run.Run;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.Logs;
+import io.taffrail.copy.kafka.Logs.Fetched;
+import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.run.Run;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
 import io.taffrail.simulation.backup.Clients;
 import io.taffrail.simulation.backup.Site;

@@ -1,17 +1,17 @@
 package io.taffrail.simulation.mirror;
 
-import io.taffrail.backup.kafka.Administration;
-import io.taffrail.backup.kafka.Logs;
-import io.taffrail.backup.kafka.PartitionRef;
-import io.taffrail.backup.kafka.Router;
-import io.taffrail.backup.mirror.Mirror;
-import io.taffrail.backup.mirror.MirrorOptions;
-import io.taffrail.backup.mirror.Promotion;
-import io.taffrail.backup.mirror.TopicStatus;
-import io.taffrail.backup.mirror.Verification;
-import io.taffrail.backup.run.BackupException;
-import io.taffrail.backup.run.Limits;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
+import io.taffrail.copy.kafka.Administration;
+import io.taffrail.copy.kafka.Logs;
+import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.mirror.Mirror;
+import io.taffrail.copy.mirror.MirrorOptions;
+import io.taffrail.copy.mirror.Promotion;
+import io.taffrail.copy.mirror.TopicStatus;
+import io.taffrail.copy.mirror.Verification;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.copy.run.Limits;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -220,7 +220,7 @@ public final class MirrorSimulation {
         } catch (SimCommand.Crash e) {
             crashes++;
             return "";
-        } catch (BackupException e) {
+        } catch (CopyException e) {
             return e.getMessage();
         } finally {
             command.kill();

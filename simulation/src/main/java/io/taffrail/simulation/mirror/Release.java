@@ -1,6 +1,6 @@
 package io.taffrail.simulation.mirror;
 
-import io.taffrail.backup.kafka.Connections;
+import io.taffrail.copy.kafka.Connections;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.simulation.backup.Site;

@@ -1,8 +1,8 @@
 package io.taffrail.simulation.mirror;
 
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.run.Limits;
-import io.taffrail.backup.run.Run;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.run.Limits;
+import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.simulation.backup.Site;

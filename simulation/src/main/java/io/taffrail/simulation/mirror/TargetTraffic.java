@@ -1,7 +1,7 @@
 package io.taffrail.simulation.mirror;
 
-import io.taffrail.backup.kafka.Connections;
-import io.taffrail.backup.kafka.PartitionRef;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;

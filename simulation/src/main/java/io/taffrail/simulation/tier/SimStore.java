@@ -1,6 +1,7 @@
 package io.taffrail.simulation.tier;
 
 import io.taffrail.broker.tier.Bucket;
+import io.taffrail.objectstore.Listing;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimScheduler;
 import io.taffrail.simulation.cluster.Violation;
@@ -84,7 +85,7 @@ final class SimStore {
         return new Connection(node, process);
     }
 
-    private Bucket.Listing list(String prefix, String after) {
+    private Listing list(String prefix, String after) {
         List<String> names =
                 keys(prefix).stream()
                         .map(key -> key.substring(prefix.length()))
@@ -96,7 +97,7 @@ final class SimStore {
                         .distinct()
                         .limit(pageNames)
                         .toList();
-        return new Bucket.Listing(names, names.size() == pageNames);
+        return new Listing(names, names.size() == pageNames);
     }
 
     private final class Connection implements Bucket {
@@ -139,7 +140,7 @@ final class SimStore {
         }
 
         @Override
-        public CompletableFuture<Bucket.Listing> list(String prefix, String after) {
+        public CompletableFuture<Listing> list(String prefix, String after) {
             return call("list", prefix, () -> SimStore.this.list(prefix, after));
         }
 

@@ -36,13 +36,13 @@ class BackupSimulationTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a deletion ignores other backups, backup.NeededObjects, readManifests, NOTHING",
-        "a deletion ignores indexes, backup.NeededObjects, addIndex, NOTHING",
-        "a purge overtakes the copy, backup.Snapshot, checkStart, NOTHING",
-        "compaction overtakes the copy of positions, backup.Snapshot, checkEnd, NOTHING",
-        "compaction goes unnoticed, backup.FetchedBatches, checkAndFindCompaction, NOTHING",
-        "the last request of a restore is not sent, backup.PartitionRestore, flush, NOTHING",
-        "deleted records return, backup.kafka.Logs, deleteBefore, NOTHING",
+        "a deletion ignores other backups, copy.backup.NeededObjects, readManifests, NOTHING",
+        "a deletion ignores indexes, copy.backup.NeededObjects, addIndex, NOTHING",
+        "a purge overtakes the copy, copy.backup.Snapshot, checkStart, NOTHING",
+        "compaction overtakes the copy of positions, copy.backup.Snapshot, checkEnd, NOTHING",
+        "compaction goes unnoticed, copy.FetchedBatches, checkAndFindCompaction, NOTHING",
+        "the last request of a restore is not sent, copy.backup.PartitionRestore, flush, NOTHING",
+        "deleted records return, copy.kafka.Logs, deleteBefore, NOTHING",
     })
     @Tag("slow")
     void findsPlantedBugs(String what, String className, String method, Behaviour behaviour)

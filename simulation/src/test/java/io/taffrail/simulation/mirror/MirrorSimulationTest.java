@@ -38,12 +38,12 @@ class MirrorSimulationTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a gap is skipped silently, backup.mirror.CopyStep, reportGap, NOTHING",
-        "a divergence goes unnoticed, backup.mirror.CopyStep, differs, NOTHING",
-        "a missed tombstone goes unnoticed, backup.mirror.PartitionCopy, onCompactionSeen, NOTHING",
-        "deleted records stay, backup.mirror.PositionCopy, moveStarts, NOTHING",
-        "a promotion ignores writers, backup.mirror.Promotion, requireIdle, NOTHING",
-        "a promotion does not wait for the records, backup.mirror.Promotion, awaitCopy, NOTHING",
+        "a gap is skipped silently, copy.mirror.CopyStep, reportGap, NOTHING",
+        "a divergence goes unnoticed, copy.mirror.CopyStep, differs, NOTHING",
+        "a missed tombstone goes unnoticed, copy.mirror.PartitionCopy, onCompactionSeen, NOTHING",
+        "deleted records stay, copy.mirror.PositionCopy, moveStarts, NOTHING",
+        "a promotion ignores writers, copy.mirror.Promotion, requireIdle, NOTHING",
+        "a promotion does not wait for the records, copy.mirror.Promotion, awaitCopy, NOTHING",
     })
     @Tag("slow")
     void findsPlantedBugs(String what, String className, String method, Behaviour behaviour)
@@ -54,8 +54,8 @@ class MirrorSimulationTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "aborted records are copied, backup.kafka.LogRequests, abortedIn, NOTHING",
-        "a group is ahead of the records, backup.mirror.PositionCopy, isCopied, TRUE",
+        "aborted records are copied, copy.kafka.LogRequests, abortedIn, NOTHING",
+        "a group is ahead of the records, copy.mirror.PositionCopy, isCopied, TRUE",
     })
     @Tag("swarm")
     void findsRarePlantedBugs(String what, String className, String method, Behaviour behaviour)

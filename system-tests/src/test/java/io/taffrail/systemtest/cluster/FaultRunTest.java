@@ -3,7 +3,7 @@ package io.taffrail.systemtest.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.taffrail.bench.faults.FaultRunner;
+import io.taffrail.faults.FaultRunner;
 import io.taffrail.systemtest.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.taffrail.systemtest.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.bench.faults.WorkerFleet;
+import io.taffrail.faults.WorkerFleet;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -19,7 +19,7 @@ class DiagnosesPageTest {
     private static final List<String> TESTS =
             List.of(
                     "system-tests/src/test",
-                    "bench/src/main",
+                    "faults/src/main",
                     "gateway-service/app/src/test",
                     "gateway-service/dashboard/src/test");
 

@@ -1,8 +1,0 @@
-/**
- * The requests that a backup, restore or mirror sends to a cluster, with their routing and retries.
- * Thread-safe.
- */
-@NullMarked
-package io.taffrail.backup.kafka;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,42 @@
+package io.taffrail.copy.backup;
+
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What to restore.
+ *
+ * @param topic the only topic to restore, or null for the whole cluster
+ * @param newName that topic's new name, or null
+ * @param excluded topics that are neither restored nor count against an empty cluster
+ * @param replicas the replication factor of all topics, or 0 to choose one
+ * @param retentionPauseMs how long retention spares the restored records, or -1 for a day
+ */
+public record RestoreOptions(
+        @Nullable String topic,
+        @Nullable String newName,
+        Set<String> excluded,
+        int replicas,
+        boolean withGroups,
+        long retentionPauseMs) {
+
+    private static final long DAY_MS = 24 * 3_600_000L;
+
+    long effectivePauseMs() {
+        return retentionPauseMs < 0 ? DAY_MS : retentionPauseMs;
+    }
+
+    String nameOf(String original) {
+        return Objects.requireNonNullElse(newName, original);
+    }
+
+    boolean isWholeCluster() {
+        return topic == null;
+    }
+
+    /** No group has read a topic with a new name. */
+    boolean restoresPositions() {
+        return withGroups && (newName == null || newName.equals(topic));
+    }
+}

@@ -1,0 +1,44 @@
+package io.taffrail.copy.mirror;
+
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.PublicCluster;
+import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.metadata.RulesLevels;
+import java.util.function.Consumer;
+
+/**
+ * The two clusters of a mirror, and what all of its parts share.
+ *
+ * @param target the target as a client reads it
+ * @param router the target's whole metadata, which only a super user can read
+ */
+record Clusters(PublicCluster source, PublicCluster target, Router router, Run run, Notes notes) {
+
+    static Clusters of(Connections source, Connections target, Run run, Consumer<String> notes) {
+        return new Clusters(
+                new PublicCluster(source, run, "the source"),
+                new PublicCluster(target, run, "the target"),
+                new Router(target, run),
+                run,
+                new Notes(notes));
+    }
+
+    /** Checks that the one can be mirrored into the other, and returns the target's metadata. */
+    Router.Metadata connect() {
+        Router.Metadata metadata = router.metadata();
+        short level = metadata.image().featureLevel(RulesLevels.FEATURE);
+        if (level < RulesLevels.MIRRORS) {
+            throw new CopyException(
+                    "A mirror requires %s level %d, but the target is at level %d. Upgrade it, and run `taffrail cluster finalize-upgrade`.",
+                    RulesLevels.FEATURE, RulesLevels.MIRRORS, level);
+        }
+        if (source.awaitLayout().clusterId().equals(metadata.image().clusterId())) {
+            throw new CopyException(
+                    "The source and the target are the same cluster, %s. Specify the source with --source, and the target with -b.",
+                    metadata.image().clusterId());
+        }
+        return metadata;
+    }
+}

@@ -1,0 +1,112 @@
+package io.taffrail.copy.mirror;
+
+import io.taffrail.copy.Names;
+import io.taffrail.copy.kafka.Leader;
+import io.taffrail.copy.kafka.Logs;
+import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.kafka.TopicChanges;
+import io.taffrail.copy.kafka.TopicChanges.Change;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.protocol.client.NodeAddress;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The irreversible step of a promotion, after which leaders accept producers and reject mirrors.
+ */
+final class Fence {
+
+    private static final int TIMEOUT_MS = 1_000;
+
+    private final Router router;
+    private final Notes notes;
+
+    Fence(Router router, Notes notes) {
+        this.router = router;
+        this.notes = notes;
+    }
+
+    void promote(List<MirroredTopic> topics) {
+        Map<String, String> rejected =
+                router.retry(
+                        "promote the topics",
+                        () -> {
+                            // The request names them, and a new copy may have taken a name.
+                            MetadataImage image = router.refresh().image();
+                            List<Change> changes = new ArrayList<>();
+                            for (MirroredTopic topic : topics) {
+                                if (image.topic(topic.image().id()) == null) {
+                                    throw new CopyException(
+                                            "Topic %s has been deleted in the target.",
+                                            topic.name());
+                                }
+                                changes.add(
+                                        new Change(
+                                                topic.name(),
+                                                Map.of(),
+                                                Set.of(MirrorConfigs.IN_PROGRESS)));
+                            }
+                            return new TopicChanges(router).configure(changes);
+                        });
+        if (!rejected.isEmpty()) {
+            throw new CopyException(
+                    "These topics were not promoted: %s. %s",
+                    Names.listed(rejected.keySet()), rejected.values().iterator().next());
+        }
+    }
+
+    /**
+     * Waits until the leaders know about the promotion, because a producer does not retry the
+     * rejection of a mirrored topic.
+     *
+     * @return the ends of the partitions that are available
+     */
+    Map<PartitionRef, Long> await(List<MirroredTopic> topics) {
+        Set<PartitionRef> waiting =
+                topics.stream()
+                        .flatMap(topic -> PartitionRef.allOf(topic.image()).stream())
+                        .collect(Collectors.toCollection(LinkedHashSet::new));
+        try {
+            List<PartitionRef> all = List.copyOf(waiting);
+            router.retry("confirm the promotion", () -> removeWritable(waiting));
+            return new Logs(router).offsets(all, Logs.LATEST);
+        } catch (CopyException e) {
+            notes.add("The topics are promoted, but not all are available. " + e.getMessage());
+            return Map.of();
+        }
+    }
+
+    private boolean removeWritable(Set<PartitionRef> waiting) throws IOException {
+        Map<NodeAddress, Map<PartitionRef, ByteBuffer>> byLeader = new LinkedHashMap<>();
+        for (PartitionRef partition : waiting) {
+            Leader leader = router.leaderOf(partition);
+            if (leader != null) {
+                byLeader.computeIfAbsent(leader.address(), _ -> new LinkedHashMap<>())
+                        .put(partition, ByteBuffer.allocate(0));
+            }
+        }
+        for (var leader : byLeader.entrySet()) {
+            router.requests()
+                    .restore(leader.getKey(), leader.getValue(), TIMEOUT_MS)
+                    .forEach((partition, outcome) -> {
+                        if (outcome.isWritableByProducers()) {
+                            waiting.remove(partition);
+                        }
+                    });
+        }
+        if (!waiting.isEmpty()) {
+            throw new IOException(waiting.iterator().next() + " does not accept producers yet");
+        }
+        return true;
+    }
+}

@@ -1,0 +1,32 @@
+package io.taffrail.copy.mirror;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Passes sentences to the operator, each once. Thread-safe. */
+final class Notes {
+
+    private static final int REMEMBERED_MAX = 20_000;
+
+    private final Consumer<String> operator;
+    private final Set<String> passed = new HashSet<>();
+
+    Notes(Consumer<String> operator) {
+        this.operator = operator;
+    }
+
+    synchronized void add(String sentence) {
+        if (passed.size() == REMEMBERED_MAX) {
+            passed.clear();
+        }
+        if (passed.add(sentence)) {
+            operator.accept(sentence);
+        }
+    }
+
+    /** The sentence no longer applies, so it is passed on if it applies again. */
+    synchronized void forget(String sentence) {
+        passed.remove(sentence);
+    }
+}

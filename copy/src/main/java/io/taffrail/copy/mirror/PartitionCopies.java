@@ -1,0 +1,351 @@
+package io.taffrail.copy.mirror;
+
+import io.taffrail.copy.kafka.Leader;
+import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.kafka.PublicCluster;
+import io.taffrail.copy.kafka.PublicCluster.Layout;
+import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.mirror.MirrorStatus;
+import io.taffrail.kernel.mirror.MirrorStatus.Problem;
+import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.protocol.client.NodeAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of all mirrored partitions, and the choice of those that a worker copies next.
+ * Thread-safe. It sends no requests.
+ */
+final class PartitionCopies {
+
+    /** A partition that has caught up is read at these times, together with the others. */
+    static final long POLL_MS = 250;
+
+    private static final int CLAIMED_MAX = 2_000;
+    private static final Backoff RETRIES = new Backoff(POLL_MS, 2_000);
+
+    private final Run run;
+    private final Signal changed;
+    private final Map<NodeAddress, Integer> sourceLoad = new HashMap<>();
+    private final Map<NodeAddress, Integer> targetLoad = new HashMap<>();
+    private Map<PartitionRef, PartitionCopy> copies = new LinkedHashMap<>();
+    private long turn;
+    private boolean hasFailures;
+
+    /**
+     * A partition as it is now.
+     *
+     * @param isSettled whether this process has caught up, and nothing is left to compare
+     */
+    record View(
+            PartitionRef target,
+            boolean isStopped,
+            boolean isSettled,
+            long offset,
+            long sourceStart,
+            long targetStart,
+            long reachedMs,
+            @Nullable Problem problem) {}
+
+    /** A compacted partition that must be compared by key. */
+    record Audit(PartitionRef source, PartitionRef target, long reachedMs) {}
+
+    PartitionCopies(Run run) {
+        this.run = run;
+        this.changed = new Signal(run);
+    }
+
+    /**
+     * Sets the topics to copy, and their leaders.
+     *
+     * @param reported where the copies of new topics continue
+     */
+    synchronized void follow(
+            List<MirroredTopic> topics,
+            Layout source,
+            Function<PartitionRef, @Nullable Leader> targetLeaders,
+            Map<UUID, MirrorStatus> reported) {
+        Map<PartitionRef, PartitionCopy> next = new LinkedHashMap<>();
+        for (MirroredTopic topic : topics) {
+            PublicCluster.Topic original = topic.in(source);
+            Problem problem = topic.problemIn(source);
+            List<PartitionRef> targets = PartitionRef.allOf(topic.image());
+            MirrorStatus status = reported.get(topic.image().id());
+            for (PartitionRef target : targets) {
+                PartitionCopy copy = copies.get(target);
+                if (copy == null) {
+                    boolean isAdded =
+                            copies.containsKey(targets.getFirst())
+                                    || (status != null
+                                            && target.number() >= status.partitions().size());
+                    copy =
+                            new PartitionCopy(
+                                    target, topic, statusOf(target, status), isAdded, run.nowMs());
+                }
+                copy.topic = topic;
+                copy.topicProblem = problem;
+                route(copy, original, targetLeaders.apply(target));
+                next.put(target, copy);
+            }
+        }
+        copies = next;
+    }
+
+    private static MirrorStatus.Partition statusOf(
+            PartitionRef target, Map<UUID, MirrorStatus> all) {
+        return statusOf(target, all.get(target.topicId()));
+    }
+
+    static MirrorStatus.Partition statusOf(PartitionRef target, @Nullable MirrorStatus status) {
+        return status == null || target.number() >= status.partitions().size()
+                ? MirrorStatus.Partition.NOT_KNOWN
+                : status.partitions().get(target.number());
+    }
+
+    private void route(
+            PartitionCopy copy, PublicCluster.@Nullable Topic original, @Nullable Leader to) {
+        int number = copy.target.number();
+        Leader from = original == null ? null : original.leaders().get(number);
+        PartitionCopy.Route route =
+                original == null || from == null || to == null
+                        ? null
+                        : new PartitionCopy.Route(original.partition(number), from, to);
+        if (!Objects.equals(route, copy.route)) {
+            // A request to the former leader can take a whole timeout.
+            copy.revoke();
+            copy.route = route;
+            copy.readyMs = 0;
+        }
+        if (route == null && original != null) {
+            copy.onFailure(
+                    "It has no leader in the %s.".formatted(from == null ? "source" : "target"),
+                    run.nowMs());
+            hasFailures = true;
+        }
+    }
+
+    /** Whether a partition has failed since the last call, so that its leader may have changed. */
+    synchronized boolean takeFailures() {
+        boolean had = hasFailures;
+        hasFailures = false;
+        return had;
+    }
+
+    /**
+     * Lends partitions with the same two leaders to a worker. No broker gets more than half of the
+     * workers, and failing partitions are copied separately, so that neither delays the others.
+     *
+     * @return empty if none is due. Otherwise, the first item is the one that has waited longest
+     */
+    synchronized List<CopyStep.Item> claim(int workers) {
+        long nowMs = run.stopwatchMs();
+        int loadMax = Math.max(1, workers / 2);
+        List<PartitionCopy> due = new ArrayList<>();
+        for (PartitionCopy copy : copies.values()) {
+            PartitionCopy.Route route = copy.route;
+            if (route != null
+                    && copy.item == null
+                    && copy.readyMs <= nowMs
+                    && !copy.isStopped()
+                    && !copy.isGapUnreported
+                    && sourceLoad.getOrDefault(route.from().address(), 0) < loadMax
+                    && targetLoad.getOrDefault(route.to().address(), 0) < loadMax) {
+                due.add(copy);
+            }
+        }
+        if (due.isEmpty()) {
+            return List.of();
+        }
+        due.sort(Comparator.comparingLong(copy -> copy.claimedTurn));
+        PartitionCopy oldest = due.getFirst();
+        List<CopyStep.Item> items =
+                inOrder(
+                                due.stream()
+                                        .filter(copy -> canShareStep(copy, oldest))
+                                        .limit(CLAIMED_MAX)
+                                        .toList())
+                        .stream()
+                        .map(this::lend)
+                        .toList();
+        addLoad(items.getFirst(), 1);
+        return items;
+    }
+
+    private static boolean canShareStep(PartitionCopy one, PartitionCopy other) {
+        PartitionCopy.Route route = Objects.requireNonNull(one.route);
+        PartitionCopy.Route otherRoute = Objects.requireNonNull(other.route);
+        return route.from().address().equals(otherRoute.from().address())
+                && route.to().address().equals(otherRoute.to().address())
+                && (one.failures > 0) == (other.failures > 0);
+    }
+
+    /**
+     * Only the first partition of a fetch gets a batch of any size. Those that have caught up come
+     * next, so that a backlog does not delay them.
+     */
+    private static List<PartitionCopy> inOrder(List<PartitionCopy> claimed) {
+        PartitionCopy first =
+                claimed.stream()
+                        .filter(copy -> copy.position.isBehind())
+                        .min(Comparator.comparingLong(copy -> copy.servedTurn))
+                        .orElse(null);
+        return claimed.stream()
+                .sorted(
+                        Comparator.comparingInt((PartitionCopy copy) ->
+                                        copy.equals(first) ? 0 : copy.position.isBehind() ? 2 : 1)
+                                .thenComparingLong(copy -> copy.servedTurn))
+                .toList();
+    }
+
+    private CopyStep.Item lend(PartitionCopy copy) {
+        var item =
+                new CopyStep.Item(
+                        copy.target,
+                        Objects.requireNonNull(copy.route),
+                        copy.topic.isCompacted(),
+                        copy.needsAllRecords(),
+                        copy.position.copy(),
+                        run.nowMs());
+        copy.item = item;
+        copy.claimedTurn = ++turn;
+        return item;
+    }
+
+    private void addLoad(CopyStep.Item item, int steps) {
+        sourceLoad.merge(item.route.from().address(), steps, Integer::sum);
+        targetLoad.merge(item.route.to().address(), steps, Integer::sum);
+    }
+
+    /** Takes back partitions that a step has finished with. */
+    void release(List<CopyStep.Item> items) {
+        boolean isAnyDue = false;
+        synchronized (this) {
+            for (CopyStep.Item item : items) {
+                PartitionCopy copy = copies.get(item.target);
+                if (copy != null && item.equals(copy.item)) {
+                    isAnyDue |= release(copy, item);
+                }
+            }
+        }
+        if (isAnyDue) {
+            changed.wake();
+        }
+    }
+
+    private boolean release(PartitionCopy copy, CopyStep.Item item) {
+        copy.item = null;
+        copy.servedTurn = item.isServed ? ++turn : copy.servedTurn;
+        if (item.hasSeenCompaction) {
+            copy.onCompactionSeen(item.beganMs);
+        }
+        copy.onStep(item.position, run.nowMs());
+        String failure = item.failure;
+        if (failure == null) {
+            copy.failures = 0;
+        } else {
+            copy.position.doubt();
+            copy.onFailure(failure, run.nowMs());
+            hasFailures = true;
+        }
+        boolean isDue = failure == null && item.mayContinue && copy.position.isBehind();
+        long pauseMs = failure == null ? POLL_MS : RETRIES.delayMs(copy.failures);
+        copy.readyMs = isDue ? 0 : Math.floorDiv(run.stopwatchMs() + pauseMs, POLL_MS) * POLL_MS;
+        return isDue;
+    }
+
+    /** Ends the step that began with this item. */
+    synchronized void finish(CopyStep.Item first) {
+        addLoad(first, -1);
+    }
+
+    /** Waits until a partition may be due. */
+    void awaitWork(BooleanSupplier isStopped) {
+        changed.await(POLL_MS - Math.floorMod(run.stopwatchMs(), POLL_MS), isStopped);
+    }
+
+    void wake() {
+        changed.wake();
+    }
+
+    synchronized @Nullable Audit beginAudit() {
+        PartitionCopy copy =
+                copies.values().stream()
+                        .filter(PartitionCopy::needsAudit)
+                        .min(Comparator.comparingLong(each -> each.copiedUpToMs))
+                        .orElse(null);
+        if (copy == null) {
+            return null;
+        }
+        copy.beginAudit();
+        return new Audit(
+                Objects.requireNonNull(copy.route).source(), copy.target, copy.position.reachedMs);
+    }
+
+    /**
+     * @param result null if it has failed
+     */
+    synchronized void endAudit(Audit audit, Comparison.@Nullable Result result) {
+        PartitionCopy copy = copies.get(audit.target());
+        if (copy != null) {
+            copy.endAudit(audit.reachedMs(), result);
+        }
+    }
+
+    /**
+     * The status of each topic, by its id.
+     *
+     * @param reported what the log has, possibly from another mirror
+     */
+    synchronized Map<UUID, MirrorStatus> statuses(Map<UUID, MirrorStatus> reported) {
+        long nowMs = run.nowMs();
+        Map<UUID, List<MirrorStatus.Partition>> partitions = new LinkedHashMap<>();
+        for (PartitionCopy copy : copies.values()) {
+            copy.adopt(statusOf(copy.target, reported).problem(), nowMs);
+            partitions
+                    .computeIfAbsent(copy.target.topicId(), _ -> new ArrayList<>())
+                    .add(copy.status(nowMs));
+        }
+        Map<UUID, MirrorStatus> statuses = new LinkedHashMap<>();
+        partitions.forEach((id, each) -> statuses.put(id, new MirrorStatus(nowMs, each)));
+        return statuses;
+    }
+
+    synchronized void onReported(Map<UUID, MirrorStatus> statuses) {
+        for (PartitionCopy copy : copies.values()) {
+            Problem problem = statusOf(copy.target, statuses).problem();
+            copy.isGapUnreported &= problem == null || problem.kind() != Problem.Kind.GAP;
+        }
+    }
+
+    synchronized void onStartMoved(PartitionRef target, long startOffset) {
+        PartitionCopy copy = copies.get(target);
+        if (copy != null) {
+            copy.movedStart = startOffset;
+        }
+    }
+
+    synchronized List<View> views() {
+        long nowMs = run.nowMs();
+        return copies.values().stream()
+                .map(copy ->
+                        new View(
+                                copy.target,
+                                copy.isStopped(),
+                                copy.isSettled(),
+                                copy.position.offset,
+                                copy.position.sourceStart,
+                                Math.max(copy.position.targetStart, copy.movedStart),
+                                copy.position.reachedMs,
+                                copy.problem(nowMs)))
+                .toList();
+    }
+}

@@ -1,0 +1,66 @@
+package io.taffrail.faults;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** An optional part of the workload. */
+enum Feature {
+    TRANSACTIONS,
+    KEYED,
+    UPLOAD,
+    TABLE,
+    GROUP,
+    WEBSOCKET,
+    SLOW_READER,
+    QUEUE,
+    WEBHOOK,
+    ALERT,
+    /** The last write is a transaction, and Kafka consumers commit only the records they read. */
+    TRAILING_MARKER,
+    /** A Java program copies a topic in transactions. */
+    TRANSFORM,
+    /**
+     * A librdkafka program copies a topic in transactions. It needs Python, so {@code all} does not
+     * include it.
+     */
+    LIBRDKAFKA,
+    /** An idempotent librdkafka producer, which {@code all} does not include either. */
+    LIBRDKAFKA_PRODUCER,
+    /** A producer for a topic that defers its syncs. It may lose records, but must continue. */
+    DEFERRED_SYNC,
+    /**
+     * The shared topic keeps only its last few kilobytes on disk, unless a fault needs its files.
+     */
+    TIERED;
+
+    /** Parses the value of {@code --workload}. {@code log} names the clients that always run. */
+    static Set<Feature> parse(String names) {
+        Set<Feature> features = EnumSet.noneOf(Feature.class);
+        for (String name : names.split(",")) {
+            if (name.equals("all")) {
+                features.addAll(EnumSet.complementOf(EnumSet.of(LIBRDKAFKA, LIBRDKAFKA_PRODUCER)));
+            } else if (!name.equals("log")) {
+                features.add(named(name));
+            }
+        }
+        if (features.contains(LIBRDKAFKA)) {
+            features.add(TRANSFORM);
+        }
+        return features;
+    }
+
+    private static Feature named(String name) {
+        List<String> names =
+                Stream.of(values())
+                        .map(each -> each.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                        .toList();
+        if (!names.contains(name)) {
+            throw new IllegalArgumentException(
+                    "unknown workload %s: use all, log or some of %s".formatted(name, names));
+        }
+        return values()[names.indexOf(name)];
+    }
+}

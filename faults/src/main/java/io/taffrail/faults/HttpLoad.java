@@ -1,0 +1,150 @@
+package io.taffrail.faults;
+
+import io.taffrail.faults.FailoverHttpClient.Response;
+import io.taffrail.faults.TableChecker.Lookup;
+import io.taffrail.faults.WriteOperation.Outcome;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * HTTP clients that rely on more than an append: one with idempotency keys, one with transactions,
+ * and two that update the same keys of a table with {@code If-Match}.
+ */
+final class HttpLoad {
+
+    static final String ONCE = "once";
+    static final String TRANSACTION = "transaction";
+
+    private static final int KEYS = 6;
+
+    private final Endpoints endpoints;
+    private final String topic;
+    private final String table;
+    private final ClientHistory appends;
+    private final ClientHistory updates;
+    private final Clients clients;
+    private final long periodNs;
+    private final Queue<Lookup> lookups = new ConcurrentLinkedQueue<>();
+
+    /** One round of a client. */
+    private interface Step {
+        Outcome run(FailoverHttpClient http, String client, long number);
+    }
+
+    HttpLoad(RecordedTopic topic, RecordedTopic table, Clients clients, long periodNs) {
+        this.endpoints = topic.endpoints();
+        this.topic = topic.name();
+        this.table = table.name();
+        this.appends = topic.history();
+        this.updates = table.history();
+        this.clients = clients;
+        this.periodNs = periodNs;
+    }
+
+    void startKeyedWrites() {
+        start(ONCE, appends, this::postOnce);
+    }
+
+    void startTransactions() {
+        start(TRANSACTION, appends, this::postTransaction);
+    }
+
+    void startUpdates() {
+        start("update-1", updates, this::update);
+        start("update-2", updates, this::update);
+    }
+
+    private void start(String client, ClientHistory history, Step step) {
+        history.addAtomicClient(client);
+        clients.start(
+                client,
+                () -> {
+                    try (var http = endpoints.http()) {
+                        long delayNs = periodNs;
+                        for (long number = 0; clients.proceedAfter(delayNs); number++) {
+                            Outcome outcome = step.run(http, client, number);
+                            // At the same pace as its rival, a client could lose every race.
+                            delayNs = outcome == Outcome.FAILED ? periodNs / 10 : periodNs;
+                            // After a failure the client has already switched.
+                            if (outcome != Outcome.UNKNOWN) {
+                                http.switchGateway();
+                            }
+                        }
+                    }
+                });
+    }
+
+    /** Every fifth request repeats an earlier one, whose key may since have moved. */
+    private Outcome postOnce(FailoverHttpClient http, String client, long round) {
+        long number = round % 5 == 4 ? round / 10 * 5 : round;
+        String value = client + ":" + number;
+        appends.begin(client, number);
+        long startNs = System.nanoTime();
+        Response response =
+                http.sendUntilKnown(
+                        "POST",
+                        "/topics/%s/records?partition=%d"
+                                .formatted(topic, number % RecordedLoad.PARTITIONS),
+                        value,
+                        "Content-Type",
+                        "text/plain",
+                        "Idempotency-Key",
+                        value);
+        appends.add(response.operation(client, number, 0, startNs, false));
+        return response.outcome();
+    }
+
+    /**
+     * Writes the same value to every partition. The request has no idempotency key, so it is not
+     * retried.
+     */
+    private Outcome postTransaction(FailoverHttpClient http, String client, long number) {
+        String body =
+                IntStream.range(0, AtomicChecker.PARTITIONS)
+                        .mapToObj(partition ->
+                                "{\"topic\":\"%s\",\"partition\":%d,\"value\":\"%s:%d\",\"value_format\":\"string\"}"
+                                        .formatted(topic, partition, client, number))
+                        .collect(Collectors.joining(",", "{\"records\":[", "]}"));
+        appends.begin(client, number);
+        long startNs = System.nanoTime();
+        Response response =
+                http.send("POST", "/transactions", body, "Content-Type", "application/json");
+        for (int i = 0; i < AtomicChecker.PARTITIONS; i++) {
+            appends.add(response.operation(client, number, i, startNs, false));
+        }
+        return response.outcome();
+    }
+
+    /**
+     * Reads a key and replaces that record. The key depends on the time, so that clients collide.
+     */
+    private Outcome update(FailoverHttpClient http, String client, long number) {
+        long startNs = System.nanoTime();
+        String key = "k" + Math.floorMod(startNs / (4 * periodNs), KEYS);
+        String path = "/topics/%s/table/%s".formatted(table, key);
+        Response read = http.send("GET", path, "", "Accept", "application/json");
+        boolean isAbsent = read.status() == 404;
+        if (read.outcome() != Outcome.OK && !isAbsent) {
+            return Outcome.UNKNOWN;
+        }
+        String value = client + ":" + number;
+        lookups.add(new Lookup(key, startNs, read.number("offset", 0), value));
+        updates.begin(client, number);
+        Response written =
+                http.send(
+                        "PUT",
+                        path,
+                        value,
+                        isAbsent ? "If-None-Match" : "If-Match",
+                        isAbsent ? "*" : read.etag());
+        updates.add(written.operation(client, number, 0, startNs, false));
+        return written.outcome();
+    }
+
+    List<Lookup> lookups() {
+        return List.copyOf(lookups);
+    }
+}

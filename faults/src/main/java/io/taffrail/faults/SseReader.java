@@ -1,0 +1,119 @@
+package io.taffrail.faults;
+
+import io.taffrail.faults.ClientHistory.Disconnect;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Reads a topic as server-sent events. When the stream ends or is silent for too long, it resumes
+ * at the next gateway with the last event's id, as a browser would.
+ */
+final class SseReader {
+
+    static final String NAME = "sse";
+
+    private static final int SILENCE_MS = 3_000;
+    private static final long RETRY_NS = 100_000_000;
+
+    private final String name;
+    private final RecordedTopic topic;
+    private final Clients clients;
+    private final Runnable process;
+    private @Nullable String lastEventId;
+    private boolean isEndAnnounced;
+
+    /**
+     * @param process runs after each record, and may take time
+     */
+    SseReader(String name, RecordedTopic topic, Clients clients, Runnable process) {
+        this.name = name;
+        this.topic = topic;
+        this.clients = clients;
+        this.process = process;
+    }
+
+    void run(int firstGateway, String from) {
+        for (int turn = firstGateway; clients.proceedAfter(RETRY_NS); turn++) {
+            try {
+                connect(
+                        URI.create(
+                                "%s/topics/%s/sse?from=%s"
+                                        .formatted(
+                                                topic.endpoints().gateway(turn),
+                                                topic.name(),
+                                                from)));
+            } catch (IOException e) {
+                topic.history().note(name, e);
+            }
+        }
+    }
+
+    private void connect(URI uri) throws IOException {
+        long startNs = System.nanoTime();
+        var connection = (HttpURLConnection) uri.toURL().openConnection();
+        connection.setConnectTimeout(1_000);
+        connection.setReadTimeout(SILENCE_MS);
+        if (lastEventId != null) {
+            connection.setRequestProperty("Last-Event-ID", lastEventId);
+        }
+        try (var lines =
+                new BufferedReader(
+                        new InputStreamReader(
+                                connection.getInputStream(), StandardCharsets.UTF_8))) {
+            isEndAnnounced = false;
+            String reason = "end of stream";
+            try {
+                read(lines);
+            } catch (SocketTimeoutException e) {
+                return;
+            } catch (IOException e) {
+                reason = e.toString();
+            }
+            if (clients.isActive()) {
+                topic.history()
+                        .add(new Disconnect(name, Interval.since(startNs), isEndAnnounced, reason));
+            }
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    /** An event and its id count only once the terminating empty line has arrived. */
+    private void read(BufferedReader lines) throws IOException {
+        Map<String, String> event = new HashMap<>();
+        String line;
+        while (clients.isActive() && (line = lines.readLine()) != null) {
+            String[] field = line.split(": ", 2);
+            if (field.length == 2) {
+                event.put(field[0], field[1]);
+            } else if (line.isEmpty()) {
+                if (event.containsKey("id")) {
+                    lastEventId = event.get("id");
+                }
+                onEvent(
+                        event.getOrDefault("event", ""),
+                        FailoverHttpClient.parse(event.getOrDefault("data", "{}")));
+                event.clear();
+            }
+        }
+    }
+
+    private void onEvent(String type, JsonNode data) {
+        if (type.equals("record")) {
+            topic.history().add(ReadRecord.of(name, data));
+            process.run();
+        } else if (type.equals("error")) {
+            topic.history().note(name, data);
+            isEndAnnounced = data.path("retryable").asBoolean(false);
+        }
+    }
+}
