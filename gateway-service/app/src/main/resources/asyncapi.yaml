@@ -117,6 +117,7 @@ components:
       - {$ref: '#/components/schemas/ProducedFrame'}
       - {$ref: '#/components/schemas/CommittedFrame'}
       - {$ref: '#/components/schemas/LagFrame'}
+      - {$ref: '#/components/schemas/WarningFrame'}
       - {$ref: '#/components/schemas/ErrorFrame'}
       - {$ref: '#/components/schemas/GoingAwayFrame'}
     DataFormat: {type: string, enum: [auto, json, string, base64, int, long]}
@@ -151,7 +152,7 @@ components:
         from: {$ref: '#/components/schemas/StartPosition'}
         resume: {type: string, description: A resume token. It takes precedence over from.}
         group: {type: string}
-        ack: {enum: [auto, manual]}
+        ack: {enum: [auto, manual, sent]}
         format: {anyOf: [{$ref: '#/components/schemas/DataFormats'}, {enum: [records, cloudevents]}]}
         filter: {anyOf: [{type: string}, {type: array, items: {type: string}}, {type: object, additionalProperties: true}]}
         credit:
@@ -447,6 +448,15 @@ components:
               end: {type: integer, format: int64}
               lag: {type: integer, format: int64}
               lag_seconds: {type: [number, 'null']}
+    WarningFrame:
+      type: object
+      description: A member with ack auto has sent no pong. It still receives records, but they are not committed.
+      required: [type, reason, detail]
+      properties:
+        type: {enum: [warning]}
+        id: {type: string}
+        reason: {enum: [no_pong]}
+        detail: {type: string}
     ErrorFrame:
       type: object
       description: A command or a subscription failed.

@@ -1,6 +1,7 @@
 package io.taffrail.simulation.gateway;
 
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.consume.GroupOptions.Ack;
 import io.taffrail.gateway.consume.GroupSubscription;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.FetchedChunk;
@@ -49,8 +50,6 @@ final class SimSocket extends SimSink implements GroupSubscription.AssignmentLis
     private long bufferedBytes;
     private long lastActivityNs;
     private long pingedNs;
-    private final long openedNs;
-    private boolean hasPong;
 
     /** The end offsets that the client has read. */
     private final Map<TopicPartition, Long> readEnds = new HashMap<>();
@@ -58,8 +57,7 @@ final class SimSocket extends SimSink implements GroupSubscription.AssignmentLis
     /** Partitions whose earlier confirmations a revocation or a reset has made irrelevant. */
     private final Set<TopicPartition> interrupted = new HashSet<>();
 
-    /** Whether the gateway has ever had to count written records as read. */
-    private boolean isUnconfirmed;
+    private boolean wasUnpaced;
 
     enum Kind {
         WEBSOCKET,
@@ -96,12 +94,11 @@ final class SimSocket extends SimSink implements GroupSubscription.AssignmentLis
         this.checker = new DeliveryChecker(run);
         this.window = new ReadWindow(new SimClock(run.cluster.scheduler));
         this.lastActivityNs = run.cluster.scheduler.nowNs();
-        this.openedNs = lastActivityNs;
         if (run.mode != MemberSimulation.Mode.WITHOUT_GROUP) {
             window.joinGroup();
         }
         if (kind == Kind.HTTP_STREAM) {
-            countWritesAsRead();
+            stopPacing();
         } else {
             ping();
         }
@@ -110,13 +107,13 @@ final class SimSocket extends SimSink implements GroupSubscription.AssignmentLis
     /** The gateway's periodic checks. A simulated client never pauses as long as the timeout. */
     void tick() {
         if (window.isFirstPongOverdue()) {
-            countWritesAsRead();
+            stopPacing();
             resume();
         }
         long nowNs = run.cluster.scheduler.nowNs();
         long inactiveMs = (nowNs - lastActivityNs) / SimDeployment.MS;
         if (isOpen
-                && !isUnconfirmed
+                && !wasUnpaced
                 && kind == Kind.WEBSOCKET
                 && inactiveMs > window.inactivityMsMax(INACTIVITY_MS)) {
             run.cluster.scheduler.fail(
@@ -129,20 +126,23 @@ final class SimSocket extends SimSink implements GroupSubscription.AssignmentLis
         }
     }
 
-    private void countWritesAsRead() {
-        // The window's own decision would excuse the commit of any unconfirmed record.
-        long openMs = (run.cluster.scheduler.nowNs() - openedNs) / SimDeployment.MS;
-        isUnconfirmed |=
-                kind == Kind.HTTP_STREAM || (!hasPong && openMs >= ReadWindow.FIRST_PONG_MS);
-        window.countWritesAsRead();
-        written.forEach(this::onWritten);
+    private void stopPacing() {
+        wasUnpaced = true;
+        window.stopPacing();
     }
 
-    /**
-     * Without pongs, automatic commits guarantee only that a record was written to the connection.
-     */
+    /** A client without pongs that does not acknowledge asks for commits on sending. */
+    Ack ack() {
+        if (run.mode == MemberSimulation.Mode.MANUAL
+                || run.mode == MemberSimulation.Mode.TRANSACTIONAL) {
+            return Ack.MANUAL;
+        }
+        return kind == Kind.WEBSOCKET ? Ack.AUTO : Ack.SENT;
+    }
+
+    /** Commits on sending guarantee only that a record was written to the connection. */
     private void onWritten(Frame frame) {
-        if (isUnconfirmed
+        if (ack() == Ack.SENT
                 && run.mode == MemberSimulation.Mode.AUTOMATIC
                 && frame.message() instanceof Message.Received record) {
             ledger.consumed(record.value());
@@ -184,7 +184,6 @@ final class SimSocket extends SimSink implements GroupSubscription.AssignmentLis
 
     private void pong(ReadWindow.Ping ping, Map<TopicPartition, Long> confirmedEnds) {
         if (isOpen && window.pong(ping)) {
-            hasPong = true;
             expectCommit(confirmedEnds);
             lastActivityNs = run.cluster.scheduler.nowNs();
             pingIfDue();
@@ -328,7 +327,11 @@ final class SimSocket extends SimSink implements GroupSubscription.AssignmentLis
 
     @Override
     public void whenRead(Runnable task) {
-        window.await(acceptedFrames, task);
+        if (ack() == Ack.SENT) {
+            window.awaitWrite(acceptedFrames, this, task);
+        } else {
+            window.awaitRead(acceptedFrames, this, task);
+        }
         pingIfDue();
         flush();
     }

@@ -162,8 +162,7 @@ final class SimStreamClient {
         void join(SubscribeOptions options) {
             var group =
                     new GroupOptions(
-                            MemberSimulation.GROUP,
-                            run.mode == Mode.MANUAL || run.mode == Mode.TRANSACTIONAL);
+                            MemberSimulation.GROUP, connection.ack());
             GroupSubscription joined =
                     services.open(
                             options,

@@ -44,7 +44,6 @@ class MemberSimulationTest {
         "the commit for a closed connection wins over the cursor, stream.StartPosition$At, isResumed, NOTHING, 164",
         "a repeated poll omits records, consume.PullSource, isRepeatable, NOTHING, 27",
         "a written record counts as read, stream.ReadWindow, isRead, TRUE, 19",
-        "unconfirmed records are committed, stream.ReadWindow, isFirstPongOverdue, TRUE, 19",
         "a pong does not commit its records, consume.DeliveredSink, markRun, NOTHING, 25",
         "a slow reader gets too few pings, stream.ReadWindow, isPingDue, NOTHING, 37",
         "an added partition starts at its end, consume.StartOffsets, mayBeAdded, NOTHING, 436",

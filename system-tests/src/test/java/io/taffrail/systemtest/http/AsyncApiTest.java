@@ -1,11 +1,13 @@
 package io.taffrail.systemtest.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.standalone.Standalone;
 import io.taffrail.systemtest.SecuredNode;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,6 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Scanner;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +69,7 @@ class AsyncApiTest {
             write(peer);
             read(peer);
             joinGroup(peer);
+            withholdPongs();
             workOnQueue(peer);
             useSingleEndpoints();
             fallBehind(peer);
@@ -123,6 +127,30 @@ class AsyncApiTest {
         peer.send("{'type':'lag','id':'l','group':'g'}").receive("lag");
         new Peer("/ws", "/ws").send(join);
         peer.receive("revoked");
+    }
+
+    /** The JDK's client responds to every ping that it reads, so this one uses a plain socket. */
+    private void withholdPongs() throws Exception {
+        URI server = URI.create(url);
+        try (var socket = new Socket(server.getHost(), server.getPort())) {
+            socket.setSoTimeout(30_000);
+            String handshake =
+                    """
+                    GET /topics/t/ws?group=silent&from=earliest HTTP/1.1\r
+                    Host: localhost\r
+                    Authorization: %s\r
+                    Connection: Upgrade\r
+                    Upgrade: websocket\r
+                    Sec-WebSocket-Version: 13\r
+                    Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
+                    \r
+                    """;
+            socket.getOutputStream().write(handshake.formatted(BASIC).getBytes(UTF_8));
+            String warning =
+                    new Scanner(socket.getInputStream(), ISO_8859_1)
+                            .findWithinHorizon("\\{\"type\":\"warning\".*?}", 0);
+            frames.add(new Frame("/topics/{topic}/ws", "send", JsonMapper.shared().readTree(warning)));
+        }
     }
 
     private void workOnQueue(Peer peer) {

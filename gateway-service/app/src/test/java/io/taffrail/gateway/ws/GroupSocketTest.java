@@ -1,5 +1,6 @@
 package io.taffrail.gateway.ws;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +12,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -232,9 +235,9 @@ class GroupSocketTest {
     }
 
     @Test
-    void aMemberThatIgnoresPingsReceivesAndCommitsEverything() throws Exception {
+    void aMemberThatIgnoresPingsCanAskForCommitsOnSending() throws Exception {
         addTopic("mute", 1, 40);
-        try (var raw = RawSocket.open(gateway, "/topics/mute/ws?group=mute&from=earliest")) {
+        try (var raw = RawSocket.open(gateway, "/topics/mute/ws?group=mute&ack=sent&from=earliest")) {
             assertThat(raw.readSkippingPings(0x81)).asString().contains("assigned");
             for (int i = 0; i < 40; i++) {
                 assertThat(raw.readSkippingPings(0x81))
@@ -246,19 +249,43 @@ class GroupSocketTest {
     }
 
     @Test
-    void aLateFirstPongRevertsTheCommitOfUnconfirmedRecords() throws Exception {
-        addTopic("late", 1, 40);
-        try (var raw = RawSocket.open(gateway, "/topics/late/ws?group=late&from=earliest")) {
-            awaitCommitted("late", partition("late", 0), 40);
-
-            raw.send(RawSocket.frame(0x8a, raw.read(0x89)));
-
-            awaitCommitted("late", partition("late", 0), 0);
-            for (int i = 0; i <= 40; i++) {
-                var _ = raw.readAnsweringPings(0x81);
+    void aMemberThatIgnoresPingsIsWarnedOnceAndCommitsOnlyWhatItAcknowledges() throws Exception {
+        addTopic("deaf", 1, 40);
+        try (var raw = RawSocket.open(gateway, "/topics/deaf/ws?group=deaf&from=earliest")) {
+            List<String> frames = new ArrayList<>();
+            for (int i = 0; i < 42; i++) {
+                frames.add(new String(raw.readSkippingPings(0x81), UTF_8));
             }
-            raw.send(RawSocket.frame(0x8a, raw.read(0x89)));
-            awaitCommitted("late", partition("late", 0), 40);
+            assertThat(frames).filteredOn(each -> each.contains("\"record\"")).hasSize(40);
+            assertThat(frames)
+                    .filteredOn(each -> each.contains("\"warning\""))
+                    .singleElement()
+                    .asString()
+                    .contains("no_pong", "ack=sent");
+
+            String ack =
+                    "{\"type\":\"ack\",\"offsets\":[{\"topic\":\"deaf\",\"partition\":0,\"offset\":4}]}";
+            raw.send(RawSocket.frame(0x81, ack.getBytes(UTF_8)));
+            assertThat(raw.readSkippingPings(0x81)).asString().contains("acked");
+        }
+        await().atMost(SOON).until(() -> gateway.groups().memberCount("deaf") == 0);
+        assertThat(gateway.groups().committed("deaf")).containsEntry(partition("deaf", 0), 5L);
+    }
+
+    @Test
+    void aLateFirstPongCommitsTheRecordsBeforeItsPing() throws Exception {
+        addTopic("late", 1, 1);
+        try (var raw = RawSocket.open(gateway, "/topics/late/ws?group=late&from=earliest")) {
+            assertThat(raw.readSkippingPings(0x81)).asString().contains("assigned");
+            assertThat(raw.readSkippingPings(0x81)).asString().contains("\"offset\":0,");
+            byte[] ping = raw.read(0x89);
+            assertThat(raw.readSkippingPings(0x81)).asString().contains("no_pong");
+            post("late", 0, "unconfirmed");
+            assertThat(raw.readSkippingPings(0x81)).asString().contains("unconfirmed");
+
+            raw.send(RawSocket.frame(0x8a, ping));
+
+            awaitCommitted("late", partition("late", 0), 1);
         }
     }
 

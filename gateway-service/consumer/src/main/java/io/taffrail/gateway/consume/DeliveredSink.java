@@ -28,7 +28,7 @@ final class DeliveredSink implements RecordSink {
     private final Subscription subscription;
     private final MemberPartitions partitions;
     private final LongSupplier nanoTime;
-    private final @Nullable Consumer<List<Mark>> onRead;
+    private final @Nullable UnreadMarks unread;
     private final Runnable commit;
     private final Map<TopicPartition, Reading> readings = new HashMap<>();
     private long flushedNs;
@@ -59,7 +59,7 @@ final class DeliveredSink implements RecordSink {
         this.subscription = subscription;
         this.partitions = partitions;
         this.nanoTime = nanoTime;
-        this.onRead = onRead;
+        this.unread = onRead == null ? null : new UnreadMarks(sink::whenRead, onRead);
         this.flushedNs = nanoTime.getAsLong();
     }
 
@@ -124,9 +124,8 @@ final class DeliveredSink implements RecordSink {
     }
 
     private void acknowledgeWhenRead(List<Mark> marks) {
-        Consumer<List<Mark>> listener = onRead;
-        if (listener != null && !marks.isEmpty()) {
-            sink.whenRead(() -> listener.accept(marks));
+        if (unread != null) {
+            unread.add(marks);
         }
     }
 

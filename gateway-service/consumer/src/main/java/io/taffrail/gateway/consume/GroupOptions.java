@@ -4,13 +4,22 @@ import io.taffrail.gateway.stream.StartPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A subscriber's group options.
- *
- * @param isManualAck whether offsets are committed when the subscriber acknowledges them, rather
- *     than when it has read the records
- */
-public record GroupOptions(String group, boolean isManualAck) {
+/** A subscriber's group options. */
+public record GroupOptions(String group, Ack ack) {
+
+    /** What commits a record, besides an acknowledgement. */
+    public enum Ack {
+        /** A pong. An HTTP stream has none, and behaves as with {@link #SENT}. */
+        AUTO,
+        /** Writing it to the connection. */
+        SENT,
+        /** Nothing. */
+        MANUAL
+    }
+
+    public boolean isManualAck() {
+        return ack == Ack.MANUAL;
+    }
 
     /**
      * The default start position of a member: the committed offset, or the log end if there is
@@ -36,7 +45,7 @@ public record GroupOptions(String group, boolean isManualAck) {
      * Parses a subscriber's group options.
      *
      * @param group empty for none
-     * @param ack {@code auto}, {@code manual}, or empty for auto
+     * @param ack {@code auto}, {@code manual}, {@code sent}, or empty for auto
      * @param partitions the partitions that it requested
      * @return null if there is no group
      * @throws IllegalArgumentException with a message that lists the valid values
@@ -57,11 +66,12 @@ public record GroupOptions(String group, boolean isManualAck) {
                             + group);
         }
         return switch (ack) {
-            case "", "auto" -> new GroupOptions(group, false);
-            case "manual" -> new GroupOptions(group, true);
+            case "", "auto" -> new GroupOptions(group, Ack.AUTO);
+            case "sent" -> new GroupOptions(group, Ack.SENT);
+            case "manual" -> new GroupOptions(group, Ack.MANUAL);
             default ->
                     throw new IllegalArgumentException(
-                            "unknown ack '" + ack + "': use auto or manual");
+                            "unknown ack '" + ack + "': use auto, manual or sent");
         };
     }
 }

@@ -196,14 +196,6 @@ public final class GroupSubscription {
                 .await(commit(List.of()), Member.GRACE_MS);
     }
 
-    /** Moves automatic commits back until the client has confirmed their records. Any thread. */
-    public void requireConfirmation() {
-        if (!membership.isManualAck()) {
-            List<Mark> undone = partitions.undoAcknowledgements();
-            receiver.whenRead(() -> onRead(undone));
-        }
-    }
-
     private void onRead(List<Mark> marks) {
         partitions.acknowledge(marks);
         if (marks.stream().anyMatch(mark -> !partitions.isReading(mark.lease()))) {

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions of one consumer, on any transport: its leases, its positions, and what may be
- * committed. A commit never passes the acknowledged offset, and moves back only after a seek or
- * when acknowledgements are undone. It uses no clock and no I/O; each method is atomic under one
+ * committed. A commit never passes the acknowledged offset, and moves back only after a seek. It uses no clock and no I/O; each method is atomic under one
  * lock.
  */
 final class MemberPartitions {
@@ -146,7 +145,6 @@ final class MemberPartitions {
     }
 
     private static void startAt(Lease lease, long position) {
-        lease.start = position;
         lease.position = position;
         lease.recordsEnd = position;
         lease.acknowledged = position;
@@ -168,7 +166,6 @@ final class MemberPartitions {
         lease.phase = Phase.READING;
         lease.isUsed = true;
         lease.seeks++;
-        lease.start = offset;
         lease.failed = Lease.UNKNOWN;
         lease.position = offset;
         lease.recordsEnd = offset;
@@ -227,17 +224,6 @@ final class MemberPartitions {
                 acknowledge(mark.lease(), mark.offset());
             }
         }
-    }
-
-    /** Undoes the acknowledgements of leases without transactions, and returns their offsets. */
-    synchronized List<Mark> undoAcknowledgements() {
-        List<Mark> undone = new ArrayList<>();
-        for (Lease lease : where(each -> !each.isTransactional && each.acknowledged > each.start)) {
-            undone.add(lease.mark().at(lease.acknowledged));
-            lease.acknowledged = lease.start;
-            lease.target = lease.start;
-        }
-        return undone;
     }
 
     /** The client has processed everything before the offset. */
@@ -428,9 +414,6 @@ final class MemberPartitions {
 
         /** The offset after the last record passed to the transport. */
         long recordsEnd = UNKNOWN;
-
-        /** Where reading started, or the offset of the last seek. */
-        long start = UNKNOWN;
 
         long acknowledged = UNKNOWN;
 

@@ -4,6 +4,7 @@ import io.taffrail.kernel.runtime.Clock;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ public final class ReadWindow {
     /** A ping follows at most this many bytes of records, whatever the pace. */
     public static final int PING_BYTES = 256 * 1024;
 
-    /** A client whose first pong takes longer is assumed to ignore pings, until a pong arrives. */
+    /** A client whose first pong takes longer gets its records unpaced, until a pong arrives. */
     public static final long FIRST_PONG_MS = 2_000;
 
     /** A member's frame may fill a window of up to this size, and a quarter of a larger one. */
@@ -73,16 +74,16 @@ public final class ReadWindow {
     /** {@link #sentRecords} after the last record that was sent without waiting for pongs. */
     private long unpacedRecords;
 
-    private boolean countsWritesAsRead;
-    private Runnable onLatePong = () -> {};
-    private @Nullable Deque<Awaited> awaited;
+    private boolean isUnpaced;
+    private @Nullable Deque<Awaited> awaitingRead;
+    private @Nullable Deque<Awaited> awaitingWrite;
 
     /**
      * @param periodMs how long a confirmed record counts towards the window
      */
     private record Limits(long periodMs, int recordsMin) {}
 
-    private record Awaited(long position, Runnable task) {}
+    private record Awaited(long position, Object owner, Runnable task) {}
 
     /**
      * The payload of a ping. The pong returns it, so pings in flight need no memory.
@@ -130,7 +131,7 @@ public final class ReadWindow {
      * @param ownRecords {@link #sentRecords} after its last record
      */
     public boolean hasRoom(long ownRecords) {
-        return countsWritesAsRead || ownRecords <= confirmedRecords || room() > 0;
+        return isUnpaced || ownRecords <= confirmedRecords || room() > 0;
     }
 
     private long room() {
@@ -140,7 +141,7 @@ public final class ReadWindow {
     /** How many records may be sent before the next ping or the end of the window; at least one. */
     public int recordsBeforePing() {
         long records = pingedRecords + pingInterval() - sentRecords;
-        boolean isLimited = !countsWritesAsRead && room() > 0;
+        boolean isLimited = !isUnpaced && room() > 0;
         return Math.clamp(isLimited ? Math.min(records, room()) : records, 1, Integer.MAX_VALUE);
     }
 
@@ -150,7 +151,7 @@ public final class ReadWindow {
             return Integer.MAX_VALUE;
         }
         long records =
-                countsWritesAsRead
+                isUnpaced
                         ? Math.max(WHOLE_FRAME_RECORDS, pingInterval())
                         : Math.max(Math.min(size, WHOLE_FRAME_RECORDS), size / 4);
         return Math.clamp(records, 1, Integer.MAX_VALUE);
@@ -161,7 +162,7 @@ public final class ReadWindow {
     }
 
     private long pingInterval() {
-        if (countsWritesAsRead) {
+        if (isUnpaced) {
             return unpacedPingInterval(sentRecords);
         }
         if (isMember()) {
@@ -183,7 +184,7 @@ public final class ReadWindow {
             startWaiting();
         }
         sentRecords += records;
-        if (countsWritesAsRead) {
+        if (isUnpaced) {
             unpacedRecords = sentRecords;
         }
         bytesSincePing += bytes;
@@ -197,14 +198,15 @@ public final class ReadWindow {
         return sentRecords > confirmedRecords;
     }
 
-    /** Check it after records, a pong and {@link #await}. */
+    /** Check it after records, a pong and {@link #awaitRead}. */
     public boolean isPingDue() {
         return sentRecords - pingedRecords >= pingInterval()
-                || (!countsWritesAsRead && room() <= 0 && pingedRecords == confirmedRecords)
+                || (!isUnpaced && room() <= 0 && pingedRecords == confirmedRecords)
                 || bytesSincePing >= PING_BYTES
-                || (awaited != null
+                || (awaitingRead != null
+                        && !awaitingRead.isEmpty()
                         && confirmedPosition == pingedPosition
-                        && awaited.getLast().position() > pingedPosition);
+                        && awaitingRead.getLast().position() > pingedPosition);
     }
 
     /**
@@ -224,10 +226,7 @@ public final class ReadWindow {
                 || ping.records() > pingedRecords) {
             return false;
         }
-        if (countsWritesAsRead) {
-            tasks().addFirst(new Awaited(0, onLatePong));
-        }
-        countsWritesAsRead = false;
+        isUnpaced = false;
         confirmedPosition = ping.position();
         if (ping.records() > confirmedRecords) {
             resize(ping.records() - confirmedRecords, ping.sentMs());
@@ -246,9 +245,9 @@ public final class ReadWindow {
         size = Math.max(limits.recordsMin(), 1 + recent.add(isLate ? 0 : newlyConfirmed, nowMs));
     }
 
-    /** Whether the caller should stop waiting for pongs, with {@link #countWritesAsRead}. */
+    /** Whether the caller should stop waiting for pongs, with {@link #stopPacing}. */
     public boolean isFirstPongOverdue() {
-        return !countsWritesAsRead
+        return !isUnpaced
                 && confirmedPosition == 0
                 && firstWaitMs >= 0
                 && nowMs() - firstWaitMs >= FIRST_PONG_MS;
@@ -256,14 +255,18 @@ public final class ReadWindow {
 
     /** Called while the client's input is not read, because its first pong may be waiting there. */
     public void restartFirstWait() {
-        if (firstWaitMs >= 0 && confirmedPosition == 0 && !countsWritesAsRead) {
+        if (firstWaitMs >= 0 && confirmedPosition == 0 && !isUnpaced) {
             firstWaitMs = nowMs();
         }
     }
 
-    /** For a client that ignores pings. */
-    public void countWritesAsRead() {
-        countsWritesAsRead = true;
+    /** Lets a client that ignores pings receive its records. They remain unconfirmed. */
+    public void stopPacing() {
+        isUnpaced = true;
+    }
+
+    public boolean isUnpaced() {
+        return isUnpaced;
     }
 
     /** How long the client may be inactive: the timeout, and more while it has records to read. */
@@ -285,42 +288,47 @@ public final class ReadWindow {
                 : 0;
     }
 
-    /** Keeps the task until the client has read up to the position. */
-    public void await(long position, Runnable task) {
-        tasks().add(new Awaited(position, task));
+    /** Keeps the task until a pong confirms the position. */
+    public void awaitRead(long position, Object owner, Runnable task) {
+        awaitingRead = append(awaitingRead, new Awaited(position, owner, task));
         startWaiting();
     }
 
-    private Deque<Awaited> tasks() {
-        if (awaited == null) {
-            awaited = new ArrayDeque<>(1);
+    /** Keeps the task until the connection has accepted everything before the position. */
+    public void awaitWrite(long position, Object owner, Runnable task) {
+        awaitingWrite = append(awaitingWrite, new Awaited(position, owner, task));
+    }
+
+    private static Deque<Awaited> append(@Nullable Deque<Awaited> tasks, Awaited next) {
+        Deque<Awaited> all = tasks == null ? new ArrayDeque<>(1) : tasks;
+        all.add(next);
+        return all;
+    }
+
+    /** Discards the owner's tasks that wait for a pong, which may never arrive. */
+    public void cancelReads(Object owner) {
+        if (awaitingRead != null) {
+            awaitingRead.removeIf(each -> each.owner().equals(owner));
         }
-        return awaited;
     }
 
-    /**
-     * Sets the task that becomes ready when a pong shows that writes were wrongly counted as read.
-     */
-    public void onLatePong(Runnable task) {
-        onLatePong = task;
-    }
-
-    /** Removes the oldest task if the client has read up to its position. */
+    /** Removes a task whose wait is over. The tasks of each kind stay in order. */
     public @Nullable Runnable takeReadyTask(long writtenPosition) {
-        Deque<Awaited> tasks = awaited;
-        if (tasks == null
-                || tasks.element().position() > writtenPosition
-                || !isRead(tasks.element().position())) {
-            return null;
-        }
-        if (tasks.size() == 1) {
-            awaited = null;
-        }
-        return tasks.remove().task();
+        Runnable task = takeFirst(awaitingWrite, at -> at <= writtenPosition);
+        return task != null
+                ? task
+                : takeFirst(awaitingRead, at -> at <= writtenPosition && isRead(at));
     }
 
-    private boolean isRead(long writtenPosition) {
-        return countsWritesAsRead || writtenPosition <= confirmedPosition;
+    private static @Nullable Runnable takeFirst(
+            @Nullable Deque<Awaited> tasks, LongPredicate isReached) {
+        return tasks != null && !tasks.isEmpty() && isReached.test(tasks.element().position())
+                ? tasks.remove().task()
+                : null;
+    }
+
+    private boolean isRead(long position) {
+        return position <= confirmedPosition;
     }
 
     private void startWaiting() {

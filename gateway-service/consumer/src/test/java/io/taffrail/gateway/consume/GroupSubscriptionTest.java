@@ -75,7 +75,7 @@ class GroupSubscriptionTest {
                 services.open(
                         options,
                         services.resolveMember(
-                                options, new GroupOptions(GROUP, isManual), Credit.unlimited()),
+                                options, new GroupOptions(GROUP, isManual ? GroupOptions.Ack.MANUAL : GroupOptions.Ack.AUTO), Credit.unlimited()),
                         sink,
                         new Notes());
         running = member.start();

@@ -67,7 +67,7 @@ class ReadWindowTest implements Clock {
     void aReadOf64KilobytesHasFewerThan60Pings(double recordsPerSecond, boolean isUnpaced) {
         window.joinGroup();
         if (isUnpaced) {
-            window.countWritesAsRead();
+            window.stopPacing();
         }
         while (window.sentRecords() < 20_000) {
             while (window.hasRoom(window.sentRecords()) && window.sentRecords() < 20_000) {
@@ -109,7 +109,7 @@ class ReadWindowTest implements Clock {
         window.joinGroup();
         busyUntilMs = 5_000;
         pongs.add(new Pong(busyUntilMs, window.ping(++position)));
-        window.countWritesAsRead();
+        window.stopPacing();
         while (window.sentRecords() < backlog) {
             send(recordsPerSecond, 0);
         }

@@ -206,7 +206,6 @@ final class OperationsSession implements Session {
                 GroupSubscription member =
                         services.groups().open(options, joining, sink, notices(command.id(), sink));
                 transactions().joined(member.group());
-                socket.onLatePong(this::requireConfirmations);
                 if (sendsResponse) {
                     send(
                             ServerFrames.joining(
@@ -215,14 +214,6 @@ final class OperationsSession implements Session {
                 start(
                         command.id(),
                         new SocketSubscription(member.runner(), options, number, sink, member));
-            }
-        }
-    }
-
-    private void requireConfirmations() {
-        for (SocketSubscription each : running.values()) {
-            if (each.group() instanceof GroupSubscription member) {
-                member.requireConfirmation();
             }
         }
     }
@@ -302,6 +293,7 @@ final class OperationsSession implements Session {
                 number,
                 options.encoding().framing(),
                 options.onSlow(),
+                command.group() == null ? null : command.group().ack(),
                 services.dropped());
     }
 
@@ -361,6 +353,7 @@ final class OperationsSession implements Session {
         }
         // Remove only this subscription: after an unsubscribe, the id may have been reused.
         running.remove(id, entry);
+        socket.cancelReads(entry.sink());
         if (first != null
                 && entry.runner().isComplete()
                 && running.size() + lags.size() + queues.size() == 0) {
@@ -388,7 +381,10 @@ final class OperationsSession implements Session {
 
     @Override
     public void onWritable() {
-        running.values().forEach(subscription -> subscription.runner().onReceiverReady());
+        for (SocketSubscription subscription : running.values()) {
+            subscription.sink().warnIfWithoutPongs();
+            subscription.runner().onReceiverReady();
+        }
         queues.wakeAll();
     }
 

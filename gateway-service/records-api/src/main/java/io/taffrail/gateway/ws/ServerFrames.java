@@ -6,6 +6,7 @@ import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.stream.ReadWindow;
 import io.taffrail.gateway.stream.Subscription;
 import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TopicRecord;
@@ -99,6 +100,17 @@ final class ServerFrames {
         JsonBytes out = begin("reset", id).ascii(",\"reason\":").string(reason);
         appendPartition(out, partition);
         return out.ascii(",\"from\":").number(from).ascii(",\"to\":").number(to).raw((byte) '}');
+    }
+
+    static JsonBytes noPong(String id) {
+        return begin("warning", id)
+                .ascii(",\"reason\":\"no_pong\",\"detail\":")
+                .string(
+                        "no pong has arrived within "
+                                + ReadWindow.FIRST_PONG_MS
+                                + " ms, and ack=auto commits nothing without one: return each ping's"
+                                + " payload in a pong, send ack frames, or subscribe with ack=sent")
+                .raw((byte) '}');
     }
 
     static JsonBytes done(String type, String id) {

@@ -73,11 +73,6 @@ public final class Socket {
         onWritable = callback;
     }
 
-    /** See {@link ReadWindow#onLatePong}. */
-    synchronized void onLatePong(Runnable task) {
-        window.onLatePong(task);
-    }
-
     /** Sends one text frame. A caller that is not responding to input must also {@link #flush}. */
     void send(JsonBytes json) throws IOException {
         JsonBytes frame =
@@ -237,12 +232,29 @@ public final class Socket {
     }
 
     /** Runs the task if and when the client has read all frames sent so far. */
-    void whenRead(Runnable task) {
+    void whenRead(Object owner, Runnable task) {
         synchronized (this) {
-            window.await(writer.acceptedBytes(), task);
+            window.awaitRead(writer.acceptedBytes(), owner, task);
         }
         pingIfDue();
         runReadyTasks();
+    }
+
+    /** Runs the task if and when the connection has accepted all frames sent so far. */
+    void whenWritten(Object owner, Runnable task) {
+        synchronized (this) {
+            window.awaitWrite(writer.acceptedBytes(), owner, task);
+        }
+        runReadyTasks();
+    }
+
+    synchronized void cancelReads(Object owner) {
+        window.cancelReads(owner);
+    }
+
+    /** Whether the first pong is overdue. The session is notified as when it can write again. */
+    synchronized boolean isUnpaced() {
+        return window.isUnpaced();
     }
 
     /** Only one thread at a time runs the tasks, so that they stay in order. */
@@ -481,7 +493,8 @@ public final class Socket {
         }
         boolean isOverdue = window.isFirstPongOverdue();
         if (isOverdue) {
-            window.countWritesAsRead();
+            window.stopPacing();
+            isWritableAwaited = true;
         }
         return isOverdue || writer.isFull();
     }

@@ -2,6 +2,7 @@ package io.taffrail.gateway.ws;
 
 import io.micrometer.core.instrument.Counter;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.consume.GroupOptions.Ack;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.stream.EncodedRecords;
@@ -14,6 +15,7 @@ import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a subscription's records on a socket: either as one frame per record, whose bytes all
@@ -31,15 +33,18 @@ final class SocketSink implements RecordSink {
     private final Framing framing;
     private final OnSlow onSlow;
     private final Counter dropped;
+    private final @Nullable Ack ack;
     private long ownRecords;
 
     // Guarded by this.
     private boolean isMuted;
+    private boolean hasWarned;
 
     /**
      * @param isOnlyPurpose whether the socket was opened only for this subscription, and closes
      *     when it is rejected, so that the client does not wait forever
      * @param number the subscription's number in binary frames
+     * @param ack null without a group
      * @param dropped counts the records that a slow reader skipped
      */
     SocketSink(
@@ -49,7 +54,9 @@ final class SocketSink implements RecordSink {
             int number,
             Framing framing,
             OnSlow onSlow,
+            @Nullable Ack ack,
             Counter dropped) {
+        this.ack = ack;
         this.onSlow = onSlow;
         this.isOnlyPurpose = isOnlyPurpose;
         this.number = number;
@@ -207,7 +214,30 @@ final class SocketSink implements RecordSink {
 
     @Override
     public void whenRead(Runnable task) {
-        socket.whenRead(task);
+        if (ack == Ack.SENT) {
+            socket.whenWritten(this, task);
+        } else {
+            socket.whenRead(this, task);
+            warnIfWithoutPongs();
+        }
+    }
+
+    /** Tells a member once that its records are not being committed. Thread-safe. */
+    void warnIfWithoutPongs() {
+        if (ack == Ack.AUTO && socket.isUnpaced()) {
+            try {
+                warnOnce();
+            } catch (IOException e) {
+                socket.disconnect();
+            }
+        }
+    }
+
+    private synchronized void warnOnce() throws IOException {
+        if (!hasWarned) {
+            hasWarned = true;
+            send(ServerFrames.noPong(id));
+        }
     }
 
     @Override

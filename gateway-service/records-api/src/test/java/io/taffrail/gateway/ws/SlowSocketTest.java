@@ -81,7 +81,7 @@ class SlowSocketTest {
     void aFrameCountsAsReadOnlyWhenThePingAfterItIsConfirmed() throws Exception {
         client.room = Integer.MAX_VALUE;
         assertThat(offer(0)).isEqualTo(12);
-        socket.whenRead(() -> told.add("c"));
+        socket.whenRead(this, () -> told.add("c"));
         socket.onPong(new byte[0]);
         assertThat(told).isEmpty();
         socket.onPong(
@@ -93,7 +93,7 @@ class SlowSocketTest {
     void aFirstPongIsNotOverdueWhileItWaitsBehindThrottledFrames() throws Exception {
         client.room = Integer.MAX_VALUE;
         assertThat(offer(0)).isEqualTo(12);
-        socket.whenRead(() -> told.add("c"));
+        socket.whenRead(this, () -> told.add("c"));
         assertThat(socket.beginMessage()).isTrue();
 
         nowMs.set(5 * ReadWindow.FIRST_PONG_MS);
@@ -106,10 +106,11 @@ class SlowSocketTest {
     }
 
     @Test
-    void withoutPongsAFrameCountsAsReadOnlyWhenItsLastByteIsWritten() throws Exception {
+    void withoutPongsAFrameIsWrittenWithItsLastByteButNeverRead() throws Exception {
         client.room = 5;
         assertThat(offer(0)).isEqualTo(8);
-        socket.whenRead(() -> told.add("b"));
+        socket.whenWritten(this, () -> told.add("b"));
+        socket.whenRead(this, () -> told.add("read"));
         nowMs.set(ReadWindow.FIRST_PONG_MS);
         assertThat(socket.tick()).isTrue();
         read(2);
@@ -118,10 +119,10 @@ class SlowSocketTest {
         assertThat(told).containsExactly("b");
         read(WebSocketFrames.PING_FRAME_BYTES + 3);
         assertThat(offer(8)).isEqualTo(12);
-        socket.whenRead(() -> told.add("c"));
+        socket.whenWritten(this, () -> told.add("c"));
         socket.disconnect();
         read(100);
-        socket.whenRead(() -> told.add("c"));
+        socket.whenWritten(this, () -> told.add("c"));
         assertThat(told).containsExactly("b");
         assertThat(spool.size()).isZero();
     }
