@@ -129,13 +129,4 @@ public record ControllerProperties(
         return new ControllerConfig(
                 quorum(), host, kafkaPort, sessionTimeoutMs(), followedEventsMax, brokerDefaults);
     }
-
-    String projectionUrl() {
-        String given = projection.jdbcUrl();
-        return given != null
-                ? given
-                : "jdbc:h2:file:"
-                        + dataDir.toAbsolutePath().normalize().resolve("projection")
-                        + ";DB_CLOSE_ON_EXIT=FALSE";
-    }
 }

@@ -1,11 +1,14 @@
 package io.taffrail.controller.app;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.taffrail.controller.projection.ProjectionDatabase;
 import io.taffrail.controller.projection.ProjectionTailer;
 import io.taffrail.controller.projection.TopicViews;
+import io.taffrail.controller.projection.VersionedFile;
 import io.taffrail.kernel.runtime.Clock;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Map;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -29,10 +32,10 @@ import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 class ProjectionConfiguration {
 
     @Bean(destroyMethod = "close")
-    DataSource projectionDatabase(ControllerProperties properties) {
+    HikariDataSource projectionDatabase(ControllerProperties properties) {
         ControllerProperties.Projection projection = properties.projection();
         return ProjectionDatabase.open(
-                properties.projectionUrl(),
+                Objects.requireNonNullElseGet(projection.jdbcUrl(), () -> VersionedFile.prepare(properties.dataDir())),
                 projection.user(),
                 projection.password(),
                 projection.connectionsMax());
@@ -40,17 +43,15 @@ class ProjectionConfiguration {
 
     @Bean(destroyMethod = "")
     ProjectionTailer projectionTailer(
-            DataSource projectionDatabase, ControllerProperties properties) {
+            HikariDataSource projectionDatabase, ControllerProperties properties) {
         ControllerProperties.Projection projection = properties.projection();
-        return new ProjectionTailer(
-                ProjectionDatabase.writer(projectionDatabase, projection.historyEventsMax()),
-                Clock.system(),
+        return ProjectionDatabase.tailer(projectionDatabase, Clock.system(), projection.historyEventsMax(),
                 projection.queuedEventsMax());
     }
 
     @Bean
     LocalContainerEntityManagerFactoryBean projectionEntities(
-            DataSource projectionDatabase, ControllerProperties properties) {
+            HikariDataSource projectionDatabase) {
         var entities = new LocalContainerEntityManagerFactoryBean();
         entities.setDataSource(projectionDatabase);
         entities.setPackagesToScan(TopicViews.class.getPackageName());
@@ -61,7 +62,7 @@ class ProjectionConfiguration {
                         "org.hibernate.boot.model.naming.PhysicalNamingStrategySnakeCaseImpl",
                         "hibernate.hbm2ddl.auto",
                         "none"));
-        if (properties.projectionUrl().startsWith("jdbc:postgresql:")) {
+        if (projectionDatabase.getJdbcUrl().startsWith("jdbc:postgresql:")) {
             // Otherwise Hibernate would query the server for its dialect only once, and a failure
             // would be permanent.
             entities.getJpaPropertyMap().put("hibernate.boot.allow_jdbc_metadata_access", "false");

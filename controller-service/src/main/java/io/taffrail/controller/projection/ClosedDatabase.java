@@ -2,6 +2,7 @@ package io.taffrail.controller.projection;
 
 import com.zaxxer.hikari.SQLExceptionOverride;
 import java.sql.SQLException;
+import java.util.function.Consumer;
 import org.h2.api.ErrorCode;
 
 /**
@@ -11,8 +12,18 @@ import org.h2.api.ErrorCode;
  */
 final class ClosedDatabase implements SQLExceptionOverride {
 
+    private final Consumer<SQLException> onFailure;
+
+    /**
+     * @param onFailure receives the failure of every statement
+     */
+    ClosedDatabase(Consumer<SQLException> onFailure) {
+        this.onFailure = onFailure;
+    }
+
     @java.lang.Override
     public Override adjudicate(SQLException failure) {
+        onFailure.accept(failure);
         return failure.getErrorCode() == ErrorCode.DATABASE_IS_CLOSED
                 ? Override.MUST_EVICT
                 : Override.CONTINUE_EVICT;

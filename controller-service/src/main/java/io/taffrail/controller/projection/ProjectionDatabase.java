@@ -1,6 +1,7 @@
 package io.taffrail.controller.projection;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.h2.api.ErrorCode;
@@ -30,19 +32,11 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public final class ProjectionDatabase {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ProjectionDatabase.class);
-
     /** Must change whenever {@code projection.sql} changes. */
     private static final int LAYOUT = 1;
 
     private static final String DROP_ALL =
             "drop table if exists projection_layout, projection_position, topic_view, partition_view, node_view, config_view, history_event";
-
-    private static final Set<Integer> DAMAGE =
-            Set.of(
-                    ErrorCode.FILE_CORRUPTED_1,
-                    ErrorCode.FILE_VERSION_ERROR_1,
-                    ErrorCode.GENERAL_ERROR_1);
 
     /**
      * SQLSTATE class 08, and PostgreSQL's states for a server that is starting, stopping or out of
@@ -52,9 +46,6 @@ public final class ProjectionDatabase {
 
     /** How long a query waits for a connection. */
     private static final long CONNECTION_TIMEOUT_MS = 5_000;
-
-    private static final String H2_FILE = "jdbc:h2:file:";
-    private static final String H2_SUFFIX = ".mv.db";
 
     private ProjectionDatabase() {}
 
@@ -66,36 +57,42 @@ public final class ProjectionDatabase {
         HikariDataSource source = pool(jdbcUrl, user, password, connectionsMax);
         try {
             prepare(source);
-            return source;
         } catch (RuntimeException failure) {
-            if (isUnavailable(failure)) {
-                // The writer's first attempt logs the cause.
-                return source;
-            }
-            source.close();
-            Path file = damagedFile(jdbcUrl, failure);
-            if (file == null) {
+            if (replaceIfDamaged(source)) {
+                prepare(source);
+            } else if (!isUnavailable(failure)) {
+                source.close();
                 throw failure;
             }
-            Path aside = moveAside(file);
-            LOG.warn(
-                    "the projection database {} is damaged and was moved to {}; rebuilding it from the metadata"
-                            + " log: {}",
-                    file,
-                    aside.getFileName(),
-                    failure.getMessage());
         }
-        HikariDataSource fresh = pool(jdbcUrl, user, password, connectionsMax);
-        prepare(fresh);
-        return fresh;
+        return source;
     }
 
-    public static ProjectionWriter writer(DataSource source, int historyEventsMax) {
+    /** The tailer also rebuilds a file in which a query has found damage. */
+    public static ProjectionTailer tailer(
+            HikariDataSource source, Clock clock, int historyEventsMax, int queuedEventsMax) {
+        var tailer = new ProjectionTailer(writer(source, historyEventsMax), clock, queuedEventsMax);
+        if (source.getDataSource() instanceof DatabaseFile file) {
+            file.onDamage(tailer::refresh);
+        }
+        return tailer;
+    }
+
+    static ProjectionWriter writer(HikariDataSource source, int historyEventsMax) {
         return new ProjectionWriter(
                 new ProjectionTables(new JdbcTemplate(source)),
                 new TransactionTemplate(new JdbcTransactionManager(source)),
+                () -> replaceIfDamaged(source),
                 () -> prepare(source),
                 historyEventsMax);
+    }
+
+    private static boolean replaceIfDamaged(HikariDataSource source) {
+        boolean isReplaced = source.getDataSource() instanceof DatabaseFile file && file.replaceIfDamaged();
+        if (isReplaced && source.isRunning()) {
+            source.getHikariPoolMXBean().softEvictConnections();
+        }
+        return isReplaced;
     }
 
     private static HikariDataSource pool(
@@ -108,7 +105,13 @@ public final class ProjectionDatabase {
         source.setMaximumPoolSize(connectionsMax);
         source.setMinimumIdle(1);
         source.setConnectionTimeout(CONNECTION_TIMEOUT_MS);
-        source.setExceptionOverride(new ClosedDatabase());
+        Consumer<SQLException> onFailure = _ -> {};
+        if (jdbcUrl.startsWith(DatabaseFile.URL_PREFIX)) {
+            var file = new DatabaseFile(jdbcUrl, user, password);
+            source.setDataSource(file);
+            onFailure = file::report;
+        }
+        source.setExceptionOverride(new ClosedDatabase(onFailure));
         return source;
     }
 
@@ -139,31 +142,5 @@ public final class ProjectionDatabase {
         return failure instanceof CannotGetJdbcConnectionException
                 && failure.getCause() instanceof SQLException sql
                 && UNAVAILABLE.matcher(String.valueOf(sql.getSQLState())).matches();
-    }
-
-    /** The H2 file, if the failure means that it is damaged; otherwise null. */
-    private static @Nullable Path damagedFile(String jdbcUrl, Throwable failure) {
-        if (!jdbcUrl.startsWith(H2_FILE)) {
-            return null;
-        }
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SQLException sql && DAMAGE.contains(sql.getErrorCode())) {
-                int end = jdbcUrl.indexOf(';');
-                String path = jdbcUrl.substring(H2_FILE.length(), end < 0 ? jdbcUrl.length() : end);
-                Path file = Path.of(path + H2_SUFFIX);
-                return Files.exists(file) ? file : null;
-            }
-        }
-        return null;
-    }
-
-    private static Path moveAside(Path file) {
-        Path aside = file.resolveSibling(file.getFileName() + ".damaged");
-        try {
-            return Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "the damaged database " + file + " cannot be moved: delete it", e);
-        }
     }
 }

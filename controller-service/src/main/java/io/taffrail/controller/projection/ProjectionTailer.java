@@ -44,6 +44,7 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
     private final Condition changed = lock.newCondition();
     // Guarded by the lock.
     private final ArrayDeque<ProjectionUpdate> queue = new ArrayDeque<>();
+    private @Nullable MetadataImage latest;
     private int queuedEvents;
     private boolean closed;
     private boolean busy;
@@ -113,9 +114,22 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
         }
     }
 
+    /** Causes a write although the metadata has not changed. Any thread. */
+    void refresh() {
+        lock.lock();
+        try {
+            if (latest != null && queue.isEmpty()) {
+                offer(new ProjectionUpdate.Replaced(latest));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private void offer(ProjectionUpdate change) {
         lock.lock();
         try {
+            latest = change.after();
             ProjectionUpdate queued = change;
             if (queuedEvents + change.weight() > queuedEventsMax && !queue.isEmpty()) {
                 LOG.warn(

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
@@ -37,6 +38,7 @@ public final class ProjectionWriter {
 
     private final ProjectionTables tables;
     private final TransactionOperations transactions;
+    private final BooleanSupplier repair;
     private final Runnable preparation;
     private final int historyEventsMax;
     private int writtenSinceTrim;
@@ -46,6 +48,7 @@ public final class ProjectionWriter {
     private long writtenIndex;
 
     /**
+     * @param repair replaces a damaged database with an empty one, and returns whether it did
      * @param preparation creates missing tables. It runs before the first write, because the
      *     database may have been down at startup, and after a failed write, because a database that
      *     the failure closed may have lost its newest tables
@@ -54,15 +57,18 @@ public final class ProjectionWriter {
     ProjectionWriter(
             ProjectionTables tables,
             TransactionOperations transactions,
+            BooleanSupplier repair,
             Runnable preparation,
             int historyEventsMax) {
         this.tables = tables;
         this.transactions = transactions;
+        this.repair = repair;
         this.preparation = preparation;
         this.historyEventsMax = historyEventsMax;
     }
 
     void write(List<ProjectionUpdate> batch, long nowMs) {
+        mayLackTables |= repair.getAsBoolean();
         if (mayLackTables) {
             preparation.run();
         }
@@ -84,9 +90,10 @@ public final class ProjectionWriter {
         var touched = new Touched();
         long index = position.appliedIndex();
         if (index < writtenIndex && index < last.appliedIndex()) {
-            // A database that was closed by a failure may have lost acknowledged writes.
+            // The database was replaced, or lost acknowledged writes when a failure closed it.
             touched.everything = true;
             history.add(gap(index, writtenIndex, last, nowMs));
+            index = Math.min(writtenIndex, last.appliedIndex());
         }
         for (ProjectionUpdate change : batch) {
             if (change.after().appliedIndex() <= index) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.h2.engine.Constants;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -102,7 +103,7 @@ class ControllerApplicationTest {
                 broker.createTopic("orders", 2, 1);
             }
         }
-        Path file = directory.resolve("projection.mv.db");
+        Path file = directory.resolve("projection-" + Constants.VERSION + ".mv.db");
         Files.write(file, "not a database".repeat(1_000).getBytes(StandardCharsets.UTF_8));
 
         try (var app = start()) {
@@ -110,7 +111,7 @@ class ControllerApplicationTest {
                     .untilAsserted(
                             () -> assertThat(get(app, "partitions").at("/total")).hasToString("2"));
         }
-        assertThat(directory.resolve("projection.mv.db.damaged")).exists();
+        assertThat(Path.of(file + ".damaged")).exists();
     }
 
     @Test

@@ -59,6 +59,7 @@ class FullDiskTest {
         await().atMost(SOON).until(this::isClosed);
 
         Files.delete(filler);
+        assertThat(((DatabaseFile) source.getDataSource()).replaceIfDamaged()).isFalse();
 
         await().atMost(SOON).until(() -> failureOf(this::insert) == null);
         assertThat(jdbc.queryForObject("select count(*) from row_of_test", Integer.class))
