@@ -51,6 +51,9 @@ check_client_programs() {
   has h2load || lacks h2load nghttp2-client nghttp2 nghttp2 nghttp2
   has wrk || lacks wrk wrk - wrk wrk
   find_nginx || lacks nginx nginx nginx nginx nginx
+  has caddy || lacks Caddy caddy caddy caddy caddy
+  has haproxy || has /usr/sbin/haproxy || lacks HAProxy haproxy haproxy haproxy haproxy
+  check_conda_program Traefik traefik traefik
   find_chromium || lacks Chromium chromium chromium chromium - 'install Chrome or Chromium, and set CHROMIUM to its path'
 }
 
@@ -68,15 +71,15 @@ check_kubernetes_programs() {
   has_kubernetes || lacks 'Helm, kubectl, kube-apiserver, kube-controller-manager and etcd' - - - - "add them to PATH, or install micromamba and run: $*"
 }
 
-check_seaweedfs() {
-  seaweedfs=${XDG_CACHE_HOME:-$HOME/.cache}/taffrail/seaweedfs
-  set -- micromamba create -y -q -p "$seaweedfs" --override-channels -c conda-forge seaweedfs
-  export PATH="$PATH:$seaweedfs/bin"
-  if ! has weed && has micromamba; then
-    echo "test: installing SeaweedFS in $seaweedfs" >&2
-    "$@" >/dev/null </dev/null || true
+check_conda_program() { # name, its package in conda-forge and Homebrew, command
+  conda_prefix=${XDG_CACHE_HOME:-$HOME/.cache}/taffrail/$2
+  export PATH="$PATH:$conda_prefix/bin"
+  if ! has "$3" && has micromamba; then
+    echo "test: installing $1 in $conda_prefix" >&2
+    micromamba create -y -q -p "$conda_prefix" --override-channels -c conda-forge "$2" >/dev/null </dev/null || true
   fi
-  has weed || lacks SeaweedFS - - - seaweedfs "add weed to PATH, or install micromamba and run: $*"
+  has "$3" || lacks "$1" - - - "$2" \
+    "add $3 to PATH, or install micromamba and run: micromamba create -y -q -p $conda_prefix --override-channels -c conda-forge $2"
 }
 
 # Sets COMPOSE to a command that can read the secured file. It needs no engine for that.
@@ -119,7 +122,7 @@ check_test_programs() {
     if [ "$(uname -m)" = x86_64 ]; then has qemu-x86_64 || lacks QEMU qemu-user qemu-user qemu-x86_64 -; fi
   fi
   if [ "$mode" = swarm ] && [ "$(uname -s)" = Linux ]; then check_kubernetes_programs; fi
-  if selects system-tests; then check_seaweedfs; fi
+  if selects system-tests; then check_conda_program SeaweedFS seaweedfs weed; fi
   # Only root can install the Debian package and start a container engine. Other users skip these tests, and the summary says so.
   [ "$package_manager" = apt-get ] || return 0
   if selects system-tests; then has faketime || lacks faketime faketime - - -; fi

@@ -65,6 +65,11 @@ paths:
             application/json: {schema: {$ref: '#/components/schemas/TopicFailures'}}
   /v3/clusters/{cluster}/topics/{topic}/records:
     post:
+      parameters:
+      - name: results
+        in: query
+        description: When the response starts. With stream it starts at once, and with end at the end of the body. auto is end behind a proxy, and otherwise stream.
+        schema: {type: string, enum: [auto, stream, end]}
       requestBody:
         required: true
         content:

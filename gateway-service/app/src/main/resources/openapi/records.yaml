@@ -58,7 +58,7 @@ paths:
         schema: {type: string, enum: [value, record, array, csv]}
       - name: results
         in: query
-        description: When the response to lines of unknown length starts. With stream it starts at once, and with end at the end of the body. auto is like end, unless the body pauses for 3 seconds after its first line, or curl sends it slowly. The default is the gateway's upload-results setting, normally auto.
+        description: When the response to lines of unknown length starts. With stream it starts at once, and with end at the end of the body. auto is like end, unless the connection is direct and the body pauses for 3 seconds before its second line, or curl sends it slowly. The default is the gateway's upload-results setting, normally auto.
         schema: {type: string, enum: [auto, stream, end]}
       - name: key_from
         in: query
@@ -524,7 +524,7 @@ components:
     ack:
       name: ack
       in: query
-      description: How the group's records are acknowledged.
+      description: What commits a WebSocket member's records. With auto (default) it is a pong, with manual an ack frame, and with sent writing them to the connection. HTTP streams always commit what they have written.
       schema: {type: string}
     on_slow:
       name: on_slow

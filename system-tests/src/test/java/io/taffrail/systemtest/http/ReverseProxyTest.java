@@ -10,6 +10,7 @@ import io.taffrail.standalone.UpOptions;
 import io.taffrail.systemtest.FreePorts;
 import io.taffrail.systemtest.Installed;
 import io.taffrail.systemtest.libraries.Nginx;
+import io.taffrail.systemtest.libraries.ReverseProxy;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -42,7 +43,7 @@ class ReverseProxyTest {
 
     private static UpOptions options;
     private static Standalone node;
-    private static Nginx proxy;
+    private static ReverseProxy proxy;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
@@ -59,7 +60,7 @@ class ReverseProxyTest {
 
     @AfterAll
     static void stop() {
-        try (Nginx _ = proxy) {
+        try (ReverseProxy _ = proxy) {
             node.close();
         }
     }
@@ -68,29 +69,40 @@ class ReverseProxyTest {
     void anEventSourceResumesAfterARestart(@TempDir Path directory) throws Exception {
         Installed.assumeChromium();
         post("/topics/live/records", "before");
-        Path received = directory.resolve("received");
-        Process browser =
-                new ProcessBuilder("node", "../web-ui/dev/eventSource.mjs", proxy.url(), "live")
-                        .redirectOutput(received.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        try (var _ = browser.getOutputStream()) {
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(received).hasContent("before"));
-            node.close();
-            try {
-                await().atMost(PATIENCE)
-                        .until(() ->
-                                Files.readString(proxy.log())
-                                        .matches("(?s).*connect\\(\\) failed[^\\n]*/live/sse.*"));
-                assertThat(get("/topics/live/records").statusCode()).isEqualTo(502);
-            } finally {
-                node = Standalone.start(options);
+        try (var caddy = ReverseProxy.caddy(directory.resolve("caddy"), node.httpPort());
+                var traefik = ReverseProxy.traefik(directory.resolve("traefik"), node.httpPort());
+                var haproxy = ReverseProxy.haproxy(directory.resolve("haproxy"), node.httpPort())) {
+            List<String> urls = List.of(proxy.url(), caddy.url(), traefik.url(), haproxy.url());
+            Path received = directory.resolve("received");
+            var command = new ProcessBuilder("node", "../web-ui/dev/eventSource.mjs", "live");
+            command.command().addAll(urls);
+            Process browser = command.redirectOutput(received.toFile()).redirectErrorStream(true).start();
+            try (var _ = browser.getOutputStream()) {
+                awaitLines(received, urls, "before");
+                node.close();
+                try {
+                    await().atMost(PATIENCE)
+                            .until(() ->
+                                    Files.readString(proxy.log())
+                                            .matches("(?s).*connect\\(\\) failed[^\\n]*/live/sse.*"));
+                    assertThat(get("/topics/live/records").statusCode()).isEqualTo(502);
+                    awaitLines(received, urls.subList(1, urls.size()), "closed");
+                } finally {
+                    node = Standalone.start(options);
+                }
+                post("/topics/live/records", "after");
+                awaitLines(received, urls, "after");
+                awaitLines(received, urls, "before");
             }
-            post("/topics/live/records", "after");
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(received).hasContent("before\nafter"));
+            assertThat(browser.waitFor()).isZero();
+            assertThat(Files.readAllLines(received)).doesNotContain(proxy.url() + " closed");
         }
-        assertThat(browser.waitFor()).isZero();
+    }
+
+    private static void awaitLines(Path file, List<String> urls, String event) {
+        List<String> lines = urls.stream().map(url -> url + " " + event).toList();
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(Files.readAllLines(file)).containsOnlyOnceElementsOf(lines));
     }
 
     @Test

@@ -28,7 +28,7 @@ final class Deployment implements AutoCloseable {
     private final ClientPrograms programs;
     private final Map<Route, NodeProcess> nodes = new EnumMap<>(Route.class);
     private final Map<Route, Admin> admins = new EnumMap<>(Route.class);
-    private final Map<Route, Nginx> proxies = new EnumMap<>(Route.class);
+    private final Map<Route, ReverseProxy> proxies = new EnumMap<>(Route.class);
     private final AtomicInteger topics = new AtomicInteger();
 
     Deployment(Path directory) throws IOException, GeneralSecurityException {
@@ -60,9 +60,14 @@ final class Deployment implements AutoCloseable {
             Path home = directory.resolve(route.name());
             proxies.put(
                     route,
-                    route == Route.NGINX
-                            ? Nginx.start(home, port)
-                            : Nginx.start(home, port, certificate));
+                    switch (route) {
+case NGINX -> Nginx.start(home, port);
+case NGINX_TLS -> Nginx.start(home, port, certificate);
+case CADDY -> ReverseProxy.caddy(home, port);
+case TRAEFIK -> ReverseProxy.traefik(home, port);
+case HAPROXY -> ReverseProxy.haproxy(home, port);
+case DIRECT, DIRECT_TLS -> throw new AssertionError(route);
+});
         }
         return proxies.get(route).url();
     }
@@ -111,7 +116,7 @@ final class Deployment implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        proxies.values().forEach(Nginx::close);
+        proxies.values().forEach(ReverseProxy::close);
         admins.values().forEach(Admin::close);
         nodes.values().forEach(NodeProcess::close);
     }

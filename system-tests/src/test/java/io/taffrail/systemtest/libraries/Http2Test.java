@@ -1,6 +1,7 @@
 package io.taffrail.systemtest.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.taffrail.systemtest.Installed;
 import io.taffrail.systemtest.Program;
@@ -32,6 +33,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class Http2Test {
 
     private static final Duration LIMIT = Duration.ofSeconds(75);
+
+    private static final int CURL_STREAM_ERROR = 92;
 
     private static Deployment deployment;
 
@@ -110,6 +113,21 @@ class Http2Test {
                 .contains("\"offset\":0")
                 .endsWith("2");
         assertThat(Program.run("nghttp", "--upgrade", url).output()).contains("\"value\":1");
+    }
+
+    @Test
+    void curlReportsAReadThatEndsBeforeItsLimit() throws Exception {
+        Route route = Route.DIRECT_TLS;
+        String topic = deployment.newTopic(route, Map.of());
+        String url = deployment.url(route) + "/topics/" + topic + "/records";
+        try (var curl = deployment.programs().start("http2_export.sh", url)) {
+            await().atMost(LIMIT).until(() -> curl.output().contains("\"value\":1"));
+
+            deployment.admin(route).deleteTopics(List.of(topic)).all().get();
+
+            Program export = curl.awaitExit(LIMIT);
+            assertThat(export.exitCode()).as(export.output()).isEqualTo(CURL_STREAM_ERROR);
+        }
     }
 
     @Test

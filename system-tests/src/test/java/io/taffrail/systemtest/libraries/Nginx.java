@@ -10,17 +10,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** nginx with the configuration from the manual. */
-public record Nginx(Process process, String url, Path log) implements AutoCloseable {
+public final class Nginx {
+
+    private Nginx() {}
 
     /** In front of one gateway, without TLS. */
-    public static Nginx start(Path directory, int gatewayPort) throws IOException {
+    public static ReverseProxy start(Path directory, int gatewayPort) throws IOException {
         int port = FreePorts.next();
         String server = manual(gatewayPort).replace("listen 80;", "listen 127.0.0.1:" + port + ";");
         return start(directory, server, "http://127.0.0.1:" + port);
     }
 
     /** Terminates TLS, and offers HTTP/2. */
-    static Nginx start(Path directory, int gatewayPort, ServerCertificate tls) throws IOException {
+    static ReverseProxy start(Path directory, int gatewayPort, ServerCertificate tls) throws IOException {
         int port = FreePorts.next();
         String listen =
                 "listen 127.0.0.1:%d ssl http2; ssl_certificate %s; ssl_certificate_key %s;"
@@ -32,12 +34,10 @@ public record Nginx(Process process, String url, Path log) implements AutoClosea
     }
 
     private static String manual(int gatewayPort) throws IOException {
-        return Files.readString(Path.of("../docs/guides/reverse-proxy.md"))
-                .split("```(nginx)?")[1]
-                .replace(":8080", ":" + gatewayPort);
+        return ReverseProxy.manual("nginx", 0, gatewayPort);
     }
 
-    private static Nginx start(Path directory, String server, String origin) throws IOException {
+    private static ReverseProxy start(Path directory, String server, String origin) throws IOException {
         String program = Installed.nginx();
         var config =
                 new StringBuilder(
@@ -64,11 +64,6 @@ public record Nginx(Process process, String url, Path log) implements AutoClosea
         if (!process.isAlive()) {
             throw new AssertionError("nginx did not start: " + Files.readString(log));
         }
-        return new Nginx(process, origin + "/kafka", log);
-    }
-
-    @Override
-    public void close() {
-        process.destroyForcibly().onExit().join();
+        return new ReverseProxy(process, origin + "/kafka", log);
     }
 }

@@ -6,5 +6,8 @@ enum Route {
     DIRECT_TLS,
     NGINX,
     /** nginx terminates TLS. */
-    NGINX_TLS
+    NGINX_TLS,
+    CADDY,
+    TRAEFIK,
+    HAPROXY
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -78,12 +80,12 @@ class UploadMatrixTest {
     @ParameterizedTest
     @CsvSource({
         "CURL,NGINX",
-        "REQUESTS,DIRECT",
+        "REQUESTS,CADDY",
         "AIOHTTP,NGINX_TLS",
         "HTTP_CLIENT,DIRECT_TLS",
         "OKHTTP,DIRECT",
-        "REST_CLIENT,NGINX",
-        "FETCH,DIRECT_TLS",
+        "REST_CLIENT,HAPROXY",
+        "FETCH,TRAEFIK",
         "CHROMIUM,NGINX_TLS"
     })
     void eachClientUploadsOnOneRoute(Client client, Route route) throws Exception {
@@ -102,6 +104,44 @@ class UploadMatrixTest {
         Program upload = defaults.programs().run(LIMIT, "upload/burst_with_curl.sh", url);
 
         assertThat(end(upload)).contains("{\"summary\":{\"ok\":300020,\"failed\":0}}");
+    }
+
+    @Test
+    void anUploadThatPausesIsStoredBehindEveryProxy() throws Exception {
+        assertStoredAfterPause(5);
+    }
+
+    @Tag("swarm")
+    @Test
+    void anUploadMayBeQuietForLongerThanTheDefaultTimeoutsOfProxies() throws Exception {
+        assertStoredAfterPause(70);
+    }
+
+    private static void assertStoredAfterPause(int seconds) throws Exception {
+        String path = "/topics/" + defaults.newTopic(Route.DIRECT, Map.of()) + "/records";
+        List<String> arguments = new ArrayList<>(List.of(Integer.toString(seconds)));
+        for (Route route : List.of(Route.NGINX, Route.CADDY, Route.TRAEFIK, Route.HAPROXY)) {
+            for (String api : List.of("", "/v3/clusters/local")) {
+                arguments.add(defaults.url(route) + api + path);
+                // nginx can stall a burst after an early response.
+                if (route != Route.NGINX) {
+                    arguments.add(defaults.url(route) + api + path + "?results=stream");
+                }
+            }
+        }
+
+        Program uploads = defaults.programs().run(LIMIT, "upload/with_pause.py", arguments.toArray(String[]::new));
+
+        assertThat(uploads.output().lines())
+                .containsExactlyElementsOf(arguments.stream().skip(1).map("200 2001 "::concat).toList());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NGINX", "CADDY", "TRAEFIK", "HAPROXY"})
+    void aProgramThatAsksForResultsGetsEachBeforeItsNextLine(Route route) throws Exception {
+        String url = defaults.url(route) + "/topics/" + defaults.newTopic(route, Map.of()) + "/records";
+        assertThat(defaults.programs().run(LIMIT, "upload/interactive.mjs", url).output())
+                .contains("{\"summary\":{\"ok\":5,\"failed\":0}}");
     }
 
     @Test

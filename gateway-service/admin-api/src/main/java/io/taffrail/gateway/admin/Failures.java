@@ -2,11 +2,15 @@ package io.taffrail.gateway.admin;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.http.DryRunResult;
+import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.ResponseAbort;
 import io.taffrail.plan.PlanException;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
@@ -78,7 +82,13 @@ public class Failures {
     }
 
     @ExceptionHandler
-    ResponseEntity<?> onOther(Exception failure, HttpServletRequest request) {
+    @Nullable ResponseEntity<?> onIncomplete(IncompleteResponseException failure, HttpServletRequest request) {
+        ResponseAbort.mark(request, failure);
+        return null;
+    }
+
+    @ExceptionHandler
+    @Nullable ResponseEntity<?> onOther(Exception failure, HttpServletRequest request, HttpServletResponse response) {
         if (failure instanceof ErrorResponse known) {
             int status = known.getStatusCode().value();
             String detail = known.getBody().getDetail();
@@ -93,6 +103,10 @@ public class Failures {
                     request);
         }
         LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), failure);
+        if (response.isCommitted()) {
+ ResponseAbort.mark(request);
+ return null;
+}
         return respond(Problem.internalError(), request);
     }
 

@@ -54,6 +54,19 @@ final class RecordReports implements ReportFormat {
     }
 
     @Override
+    public boolean isAlwaysOk() {
+        return true;
+    }
+
+    /** Clients check the code of every object. */
+    @Override
+    public void omitted(JsonBytes out, long okCount, long failedCount) {
+        out.ascii("{\"error_code\":").number(failedCount == 0 ? 200 : 500);
+        out.ascii(",\"omitted\":{\"ok\":").number(okCount);
+        out.ascii(",\"failed\":").number(failedCount).ascii("}}").ascii(END);
+    }
+
+    @Override
     public void expected(int place, NewRecord record) {
         inFlight[place] = next;
     }

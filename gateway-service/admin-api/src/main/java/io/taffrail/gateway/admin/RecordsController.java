@@ -28,8 +28,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The v3 produce API. It accepts a stream of JSON objects, each of which gets its response in order
- * while the request is still open, or a small batch.
+ * The v3 produce API. It accepts a stream of JSON objects, each of which gets its response in order, or a small batch.
  */
 @RestController
 @RequestMapping("/v3/clusters/{cluster}/topics/{topic}")
@@ -49,7 +48,7 @@ public final class RecordsController {
         this.clock = clock;
     }
 
-    /** Returns 200 once the first byte is read. Each record has its own status code. */
+    /** Returns 200. Each record has its own status code. */
     @PostMapping("/records")
     @Operation(summary = "Produce records from a stream of JSON objects")
     void stream(
@@ -60,6 +59,7 @@ public final class RecordsController {
             throws IOException, InterruptedException {
         requireJson(request);
         var call = new HttpCall(request, response);
+        ResultTiming timing = timing(call);
         WriteTarget topic = target(clusterId, topicName);
         var reports = new RecordReports(clusterId, topicName);
         var records = new RecordObjects(pipeline, schemas(topic), reports, clock);
@@ -70,7 +70,7 @@ public final class RecordsController {
                         call,
                         topic.get(),
                         ProduceAcks.ALL,
-                        ResultTiming.STREAM,
+timing,
                         reports,
                         records,
                         text);
@@ -81,6 +81,13 @@ public final class RecordsController {
             key.update(body.bytes());
             call.json(200, records.writeOnce(call, key, topic, body.bytes()));
         }
+    }
+
+    /** The status is always 200, so only a proxy or the client is a reason to delay it. */
+    private ResultTiming timing(HttpCall call) {
+        ResultTiming ifAbsent =
+                pipeline.defaultTiming() == ResultTiming.STREAM ? ResultTiming.STREAM : ResultTiming.AUTO;
+        return ResultTiming.of(call, ifAbsent) == ResultTiming.END ? ResultTiming.END : ResultTiming.STREAM;
     }
 
     /** Returns 207 with the result of each entry. */

@@ -109,7 +109,7 @@ class UploadTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"2,''", "1,&results=end", "0,''"})
+    @CsvSource({"2,''", "1,&results=end"})
     void anUploadThatPausesGetsItsStatusAtItsEnd(int before, String query) throws Exception {
         try (var upload = new Connection(query)) {
             upload.send(REJECTED.repeat(before));
@@ -118,6 +118,38 @@ class UploadTest {
             upload.send(REJECTED);
             assertThat(upload.end()).startsWith("HTTP/1.1 404").endsWith(LAST_CHUNK);
         }
+    }
+
+    @Tag("slow")
+    @Test
+    void behindAProxyOnlyARequestedResponseStartsEarly() throws Exception {
+        String lines = path + "?mode=record";
+        String v3 = "/v3/clusters/local" + path;
+        try (var silent = new Connection(gateway, lines, "Via: 1.1 proxy");
+                var paused = new Connection(gateway, lines, "X-Forwarded-For: 127.0.0.1");
+                var objects = new Connection(gateway, v3, "Forwarded: for=127.0.0.1");
+                var requested = new Connection(gateway, v3 + "?results=stream", "Via: 1.1 proxy")) {
+            paused.send(REJECTED);
+            objects.send("{\"partition_id\":9,\"value\":{\"type\":\"JSON\",\"data\":1}}");
+            assertThat(requested.readUntil("\r\n\r\n")).startsWith("HTTP/1.1 200");
+
+            await().during(Duration.ofSeconds(4))
+                    .untilAsserted(() -> {
+                        for (Connection each : List.of(silent, paused, objects)) {
+                            assertThat(each.socket.getInputStream().available()).isZero();
+                        }
+                    });
+
+            assertThat(paused.end()).startsWith("HTTP/1.1 404").endsWith(LAST_CHUNK);
+            assertThat(objects.end()).startsWith("HTTP/1.1 200").contains("\"error_code\":404").endsWith(LAST_CHUNK);
+        }
+    }
+
+    @Test
+    void aBatchAboveTheLimitIsToldAboutUploads() throws Exception {
+        var response = http.post(path, "1\n".repeat(500_001), "Content-Type", NDJSON);
+        assertThat(response.statusCode()).isEqualTo(413);
+        assertThat(response.body()).contains("1000000", "omit Content-Length");
     }
 
     @Test
@@ -212,9 +244,13 @@ class UploadTest {
 
     @Test
     void anUnrequestedEarlyResponseIsIncompleteIfALineFails() throws Exception {
-        try (var upload = new Connection("")) {
+        try (var upload = new Connection("");
+                var withoutLines = new Connection("")) {
             upload.send(STORED);
             assertThat(upload.readUntil("\"offset\":0")).startsWith("HTTP/1.1 200");
+            assertThat(withoutLines.readUntil("\r\n\r\n")).startsWith("HTTP/1.1 200");
+            withoutLines.send(REJECTED);
+            assertThat(withoutLines.end()).contains(summary(0, 1)).doesNotEndWith(LAST_CHUNK);
             upload.send(REJECTED);
             upload.readUntil("has no partition 9");
             upload.send(STORED);
@@ -366,11 +402,15 @@ class UploadTest {
         }
 
         Connection(String query, MemoryGateway to, String agent) throws IOException {
+            this(to, path + "?mode=record" + query, "User-Agent: " + agent);
+        }
+
+        Connection(MemoryGateway to, String target, String header) throws IOException {
             socket = new Socket("localhost", to.port());
             socket.setSoTimeout(60_000);
             write(
-                    "POST %s?mode=record%s HTTP/1.1\r\nHost: localhost\r\nUser-Agent: %s\r\nConnection: close\r\nContent-Type: %s\r\nTransfer-Encoding: chunked\r\n\r\n"
-                            .formatted(path, query, agent, NDJSON));
+                    "POST %s HTTP/1.1\r\nHost: localhost\r\n%s\r\nConnection: close\r\nContent-Type: %s\r\nTransfer-Encoding: chunked\r\n\r\n"
+                            .formatted(target, header, NDJSON));
         }
 
         void send(String lines) throws IOException {

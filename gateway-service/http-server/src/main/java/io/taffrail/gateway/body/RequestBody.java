@@ -177,6 +177,7 @@ public final class RequestBody {
                                 + what
                                 + " than the limit of "
                                 + bytesMax
-                                + " bytes: send it in parts, or increase taffrail.gateway.body-bytes-max"));
+                                + " bytes: send it in parts, or increase taffrail.gateway.body-bytes-max."
+ + " An upload of NDJSON records has no limit: omit Content-Length, as curl -T - does"));
     }
 }

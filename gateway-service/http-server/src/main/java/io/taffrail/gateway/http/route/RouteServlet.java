@@ -6,6 +6,7 @@ import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.ProxyErrors;
+import io.taffrail.gateway.http.ResponseAbort;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import jakarta.servlet.ServletException;
@@ -66,25 +67,32 @@ public class RouteServlet extends HttpServlet {
         } catch (DryRunResult result) {
             new HttpCall(request, response).json(200, result.toJson());
         } catch (ProblemException e) {
-            fail(request, response, e.problem());
+            failOrAbort(request, response, e.problem());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            fail(request, response, Problem.overloaded("the gateway is shutting down"));
+            failOrAbort(request, response, Problem.overloaded("the gateway is shutting down"));
         } catch (IncompleteResponseException e) {
-            LOG.warn(
-                    "{} {} was aborted: {}",
-                    request.getMethod(),
-                    request.getRequestURI(),
-                    e.getMessage());
-            throw e;
+            ResponseAbort.mark(request, e);
         } catch (IOException e) {
-            // The client has disconnected, so the failure cannot be reported.
+            // The client has disconnected, or the gateway whose response was being relayed.
+            if (response.isCommitted()) {
+ ResponseAbort.mark(request);
+}
             LOG.debug(
                     "{} {} ended: {}", request.getMethod(), request.getRequestURI(), e.toString());
         } catch (RuntimeException | ServletException e) {
             LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), e);
 
-            fail(request, response, Problem.internalError());
+            failOrAbort(request, response, Problem.internalError());
+        }
+    }
+
+    private void failOrAbort(HttpServletRequest request, HttpServletResponse response, Problem problem)
+            throws IOException {
+        if (response.isCommitted()) {
+            ResponseAbort.mark(request);
+        } else {
+            fail(request, response, problem);
         }
     }
 

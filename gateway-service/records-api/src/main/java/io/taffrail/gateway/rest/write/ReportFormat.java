@@ -13,6 +13,11 @@ public interface ReportFormat {
 
     String mediaType();
 
+    /** Whether the response has status 200 and the reports, whatever the outcome. */
+    default boolean isAlwaysOk() {
+        return false;
+    }
+
     /**
      * A record has taken one of the {@link ReportWindow#SLOTS} slots. The slot's previous record
      * has been reported.

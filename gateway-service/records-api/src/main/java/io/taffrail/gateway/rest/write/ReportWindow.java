@@ -203,14 +203,11 @@ public final class ReportWindow implements Deliveries {
     }
 
     /**
-     * Waits for the first report, and returns whether the upload then stays open and this short.
+     * Returns whether the upload stays open and this short for the period.
      */
     boolean staysWithin(int recordsMax, Duration period) throws InterruptedException {
         lock.lock();
         try {
-            while (nextReported == 0 && !isEnded) {
-                changed.await();
-            }
             long leftNs = period.toNanos();
             while (leftNs > 0 && nextExpected <= recordsMax && !isEnded) {
                 leftNs = changed.awaitNanos(leftNs);

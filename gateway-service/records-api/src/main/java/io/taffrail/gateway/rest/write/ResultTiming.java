@@ -1,6 +1,7 @@
 package io.taffrail.gateway.rest.write;
 
 import io.taffrail.gateway.http.HttpCall;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** When the response to an upload starts: the parameter {@code results}. */
@@ -12,7 +13,21 @@ public enum ResultTiming {
     /** Like {@link #END}, unless the start of the body shows that the client reads meanwhile. */
     AUTO;
 
-    static ResultTiming of(HttpCall call, ResultTiming ifAbsent) {
+    private static final List<String> PROXY_HEADERS =
+            List.of("Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP", "Via");
+
+    /**
+     * Never {@link #AUTO} behind a proxy. Once a response has started, Caddy and Traefik discard
+     * parts of the request body, and nginx can stall it.
+     */
+    public static ResultTiming of(HttpCall call, ResultTiming ifAbsent) {
+        ResultTiming timing = requested(call, ifAbsent);
+        return timing == AUTO && PROXY_HEADERS.stream().anyMatch(name -> call.header(name) != null)
+                ? END
+                : timing;
+    }
+
+    static ResultTiming requested(HttpCall call, ResultTiming ifAbsent) {
         return call.option("results", ifAbsent, ResultTiming::parse, "stream, end or auto");
     }
 

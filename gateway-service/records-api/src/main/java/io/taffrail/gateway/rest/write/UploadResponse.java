@@ -29,15 +29,6 @@ final class UploadResponse {
     /** A faster upload is a file, whose sender wants the final status. */
     private static final int SLOW_LINES_MAX = 1_000;
 
-    private static final List<String> PROXY_HEADERS =
-            List.of(
-                    "Forwarded",
-                    "X-Forwarded-For",
-                    "X-Forwarded-Host",
-                    "X-Forwarded-Proto",
-                    "X-Real-IP",
-                    "Via");
-
     private final HttpCall call;
     private final WatchedBody body;
     private final ResultTiming timing;
@@ -46,7 +37,7 @@ final class UploadResponse {
     private final ReportWindow reports;
     private final UnreadResults unread;
 
-    private final boolean isDirectCurl;
+    private final boolean isCurl;
 
     private volatile @Nullable IOException failure;
 
@@ -65,18 +56,16 @@ final class UploadResponse {
         this.format = format;
         this.reports = reports;
         this.unread = unread;
-        this.isDirectCurl = isDirectCurl(call);
+        this.isCurl = isCurl(call);
     }
 
     /**
-     * Unlike a library's caller, curl always reads the whole response, and reports an abort. A
-     * proxy is excluded, because nginx stalls a burst of lines once the response has started.
+     * Unlike a library's caller, curl always reads the whole response, and reports an abort.
      */
-    private static boolean isDirectCurl(HttpCall call) {
+    private static boolean isCurl(HttpCall call) {
         String agent = call.header("User-Agent");
         return agent != null
-                && agent.startsWith("curl/")
-                && PROXY_HEADERS.stream().allMatch(name -> call.header(name) == null);
+                && agent.startsWith("curl/");
     }
 
     /** Called before the body is read. */
@@ -91,7 +80,7 @@ final class UploadResponse {
             if (timing == ResultTiming.STREAM) {
                 sendResults();
             } else if (timing == ResultTiming.AUTO
-                    && (isDirectCurl ? awaitSlowStart() : awaitPauseAfterFirstLine())) {
+                    && (isCurl ? awaitSlowStart() : awaitPauseBeforeSecondLine())) {
                 startEarly();
                 if (!sendResults().isSuccess()) {
                     // The client did not request an early status, and may check nothing else.
@@ -125,7 +114,7 @@ final class UploadResponse {
     }
 
     /** False once a second line or the end has arrived. */
-    private boolean awaitPauseAfterFirstLine() throws InterruptedException {
+    private boolean awaitPauseBeforeSecondLine() throws InterruptedException {
         long read = WatchedBody.NOT_WAITING;
         int silentSteps = 0;
         while (silentSteps < PAUSE_STEPS && reports.staysWithin(1, STEP)) {
@@ -160,12 +149,14 @@ final class UploadResponse {
     }
 
     private void sendAtTheEnd(Totals totals) throws IOException, InterruptedException {
-        if (totals.isSuccess() && "minimal".equals(call.preference("return"))) {
+        if (!format.isAlwaysOk() && totals.isSuccess() && "minimal".equals(call.preference("return"))) {
             call.empty(okStatus == 200 ? 204 : okStatus);
             return;
         }
         Problem problem = totals.ofRequest();
-        if (problem == null) {
+        if (format.isAlwaysOk()) {
+            start(200);
+        } else if (problem == null) {
             start(totals.isSuccess() ? okStatus : 207);
         } else {
             start(problem.status());

@@ -102,7 +102,7 @@ public final class WritePipeline {
         return bodies;
     }
 
-    ResultTiming defaultTiming() {
+    public ResultTiming defaultTiming() {
         return defaultTiming;
     }
 
