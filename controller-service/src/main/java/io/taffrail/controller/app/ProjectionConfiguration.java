@@ -9,7 +9,6 @@ import io.taffrail.kernel.runtime.Clock;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Map;
 import java.util.Objects;
-import javax.sql.DataSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
@@ -35,7 +34,8 @@ class ProjectionConfiguration {
     HikariDataSource projectionDatabase(ControllerProperties properties) {
         ControllerProperties.Projection projection = properties.projection();
         return ProjectionDatabase.open(
-                Objects.requireNonNullElseGet(projection.jdbcUrl(), () -> VersionedFile.prepare(properties.dataDir())),
+                Objects.requireNonNullElseGet(
+                        projection.jdbcUrl(), () -> VersionedFile.prepare(properties.dataDir())),
                 projection.user(),
                 projection.password(),
                 projection.connectionsMax());
@@ -45,13 +45,15 @@ class ProjectionConfiguration {
     ProjectionTailer projectionTailer(
             HikariDataSource projectionDatabase, ControllerProperties properties) {
         ControllerProperties.Projection projection = properties.projection();
-        return ProjectionDatabase.tailer(projectionDatabase, Clock.system(), projection.historyEventsMax(),
+        return ProjectionDatabase.tailer(
+                projectionDatabase,
+                Clock.system(),
+                projection.historyEventsMax(),
                 projection.queuedEventsMax());
     }
 
     @Bean
-    LocalContainerEntityManagerFactoryBean projectionEntities(
-            HikariDataSource projectionDatabase) {
+    LocalContainerEntityManagerFactoryBean projectionEntities(HikariDataSource projectionDatabase) {
         var entities = new LocalContainerEntityManagerFactoryBean();
         entities.setDataSource(projectionDatabase);
         entities.setPackagesToScan(TopicViews.class.getPackageName());

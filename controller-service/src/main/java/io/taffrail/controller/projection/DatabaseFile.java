@@ -45,10 +45,14 @@ final class DatabaseFile extends SimpleDriverDataSource {
 
     /** H2 reports these with the same codes, but they must not cost the history. */
     private static final Set<Integer> TEMPORARY =
-            Set.of(DataUtils.ERROR_WRITING_FAILED, DataUtils.ERROR_CLOSED, DataUtils.ERROR_FILE_LOCKED);
+            Set.of(
+                    DataUtils.ERROR_WRITING_FAILED,
+                    DataUtils.ERROR_CLOSED,
+                    DataUtils.ERROR_FILE_LOCKED);
 
     private final Path path;
     private final AtomicReference<@Nullable SQLException> damage = new AtomicReference<>();
+    private volatile int loginTimeoutS;
     private volatile Runnable onDamage = () -> {};
 
     DatabaseFile(String jdbcUrl, String user, String password) {
@@ -61,13 +65,25 @@ final class DatabaseFile extends SimpleDriverDataSource {
     }
 
     @Override
-    protected synchronized Connection getConnectionFromDriver(Properties properties) throws SQLException {
+    protected synchronized Connection getConnectionFromDriver(Properties properties)
+            throws SQLException {
         try {
             return super.getConnectionFromDriver(properties);
         } catch (SQLException failure) {
             report(failure);
             throw failure;
         }
+    }
+
+    /** The pool waits this many seconds for a connection that is opening when it closes. */
+    @Override
+    public int getLoginTimeout() {
+        return loginTimeoutS;
+    }
+
+    @Override
+    public void setLoginTimeout(int seconds) {
+        loginTimeoutS = seconds;
     }
 
     void report(SQLException failure) {
@@ -87,7 +103,8 @@ final class DatabaseFile extends SimpleDriverDataSource {
                     || cause instanceof InterruptedException
                     || cause instanceof ClosedChannelException
                     || cause instanceof FileSystemException
-                    || (cause instanceof MVStoreException store && TEMPORARY.contains(store.getErrorCode()))) {
+                    || (cause instanceof MVStoreException store
+                            && TEMPORARY.contains(store.getErrorCode()))) {
                 return false;
             }
         }
@@ -110,7 +127,8 @@ final class DatabaseFile extends SimpleDriverDataSource {
         try {
             Files.move(path, aside, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new UncheckedIOException("the damaged database " + path + " cannot be moved: delete it", e);
+            throw new UncheckedIOException(
+                    "the damaged database " + path + " cannot be moved: delete it", e);
         }
         damage.set(null);
         LOG.warn(

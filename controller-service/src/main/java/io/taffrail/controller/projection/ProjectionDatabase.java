@@ -2,20 +2,10 @@ package io.taffrail.controller.projection;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.taffrail.kernel.runtime.Clock;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
-import org.h2.api.ErrorCode;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
@@ -88,7 +78,8 @@ public final class ProjectionDatabase {
     }
 
     private static boolean replaceIfDamaged(HikariDataSource source) {
-        boolean isReplaced = source.getDataSource() instanceof DatabaseFile file && file.replaceIfDamaged();
+        boolean isReplaced =
+                source.getDataSource() instanceof DatabaseFile file && file.replaceIfDamaged();
         if (isReplaced && source.isRunning()) {
             source.getHikariPoolMXBean().softEvictConnections();
         }

@@ -23,7 +23,8 @@ public final class VersionedFile {
 
     /** Returns the file's JDBC URL. A missing file starts as a copy, to keep the history. */
     public static String prepare(Path directory) {
-        Path name = directory.toAbsolutePath().normalize().resolve("projection-" + Constants.VERSION);
+        Path name =
+                directory.toAbsolutePath().normalize().resolve("projection-" + Constants.VERSION);
         Path file = Path.of(name + DatabaseFile.SUFFIX);
         if (Files.isDirectory(directory) && !Files.exists(file)) {
             try {
@@ -46,7 +47,9 @@ public final class VersionedFile {
         try (var files = Files.newDirectoryStream(directory, "projection*" + DatabaseFile.SUFFIX)) {
             for (Path each : files) {
                 if (last == null
-                        || Files.getLastModifiedTime(each).compareTo(Files.getLastModifiedTime(last)) > 0) {
+                        || Files.getLastModifiedTime(each)
+                                        .compareTo(Files.getLastModifiedTime(last))
+                                > 0) {
                     last = each;
                 }
             }

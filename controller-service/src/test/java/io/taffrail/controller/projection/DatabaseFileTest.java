@@ -3,35 +3,21 @@ package io.taffrail.controller.projection;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.zaxxer.hikari.HikariDataSource;
 import io.taffrail.controller.command.CommandReply.NodeAdmitted;
-import io.taffrail.controller.command.ControllerCommand;
-import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
-import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
-import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
-import io.taffrail.controller.command.ControllerCommand.FenceNode;
-import io.taffrail.controller.command.ControllerCommand.PartitionName;
-import io.taffrail.controller.command.ControllerCommand.ReassignPartitions;
-import io.taffrail.controller.command.ControllerCommand.Reassignment;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.quorum.LocalMetadataLog;
-import io.taffrail.controller.quorum.MetadataLog;
-import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
-import io.taffrail.kernel.metadata.MetadataEntry;
-import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.assertj.core.api.InstanceOfAssertFactories;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,6 +119,7 @@ class DatabaseFileTest {
     }
 
     private static List<String> kinds(HikariDataSource source) {
-        return new JdbcTemplate(source).queryForList("select kind from history_event", String.class);
+        return new JdbcTemplate(source)
+                .queryForList("select kind from history_event", String.class);
     }
 }

@@ -160,9 +160,7 @@ final class SimStreamClient {
         }
 
         void join(SubscribeOptions options) {
-            var group =
-                    new GroupOptions(
-                            MemberSimulation.GROUP, connection.ack());
+            var group = new GroupOptions(MemberSimulation.GROUP, connection.ack());
             GroupSubscription joined =
                     services.open(
                             options,

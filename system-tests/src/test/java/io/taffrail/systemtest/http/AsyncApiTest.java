@@ -149,7 +149,8 @@ class AsyncApiTest {
             String warning =
                     new Scanner(socket.getInputStream(), ISO_8859_1)
                             .findWithinHorizon("\\{\"type\":\"warning\".*?}", 0);
-            frames.add(new Frame("/topics/{topic}/ws", "send", JsonMapper.shared().readTree(warning)));
+            frames.add(
+                    new Frame("/topics/{topic}/ws", "send", JsonMapper.shared().readTree(warning)));
         }
     }
 

@@ -76,7 +76,8 @@ class ReverseProxyTest {
             Path received = directory.resolve("received");
             var command = new ProcessBuilder("node", "../web-ui/dev/eventSource.mjs", "live");
             command.command().addAll(urls);
-            Process browser = command.redirectOutput(received.toFile()).redirectErrorStream(true).start();
+            Process browser =
+                    command.redirectOutput(received.toFile()).redirectErrorStream(true).start();
             try (var _ = browser.getOutputStream()) {
                 awaitLines(received, urls, "before");
                 node.close();
@@ -84,7 +85,8 @@ class ReverseProxyTest {
                     await().atMost(PATIENCE)
                             .until(() ->
                                     Files.readString(proxy.log())
-                                            .matches("(?s).*connect\\(\\) failed[^\\n]*/live/sse.*"));
+                                            .matches(
+                                                    "(?s).*connect\\(\\) failed[^\\n]*/live/sse.*"));
                     assertThat(get("/topics/live/records").statusCode()).isEqualTo(502);
                     awaitLines(received, urls.subList(1, urls.size()), "closed");
                 } finally {
@@ -102,7 +104,8 @@ class ReverseProxyTest {
     private static void awaitLines(Path file, List<String> urls, String event) {
         List<String> lines = urls.stream().map(url -> url + " " + event).toList();
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(Files.readAllLines(file)).containsOnlyOnceElementsOf(lines));
+                .untilAsserted(() ->
+                        assertThat(Files.readAllLines(file)).containsOnlyOnceElementsOf(lines));
     }
 
     @Test

@@ -61,13 +61,13 @@ final class Deployment implements AutoCloseable {
             proxies.put(
                     route,
                     switch (route) {
-case NGINX -> Nginx.start(home, port);
-case NGINX_TLS -> Nginx.start(home, port, certificate);
-case CADDY -> ReverseProxy.caddy(home, port);
-case TRAEFIK -> ReverseProxy.traefik(home, port);
-case HAPROXY -> ReverseProxy.haproxy(home, port);
-case DIRECT, DIRECT_TLS -> throw new AssertionError(route);
-});
+                        case NGINX -> Nginx.start(home, port);
+                        case NGINX_TLS -> Nginx.start(home, port, certificate);
+                        case CADDY -> ReverseProxy.caddy(home, port);
+                        case TRAEFIK -> ReverseProxy.traefik(home, port);
+                        case HAPROXY -> ReverseProxy.haproxy(home, port);
+                        case DIRECT, DIRECT_TLS -> throw new AssertionError(route);
+                    });
         }
         return proxies.get(route).url();
     }

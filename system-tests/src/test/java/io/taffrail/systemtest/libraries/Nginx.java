@@ -22,7 +22,8 @@ public final class Nginx {
     }
 
     /** Terminates TLS, and offers HTTP/2. */
-    static ReverseProxy start(Path directory, int gatewayPort, ServerCertificate tls) throws IOException {
+    static ReverseProxy start(Path directory, int gatewayPort, ServerCertificate tls)
+            throws IOException {
         int port = FreePorts.next();
         String listen =
                 "listen 127.0.0.1:%d ssl http2; ssl_certificate %s; ssl_certificate_key %s;"
@@ -37,7 +38,8 @@ public final class Nginx {
         return ReverseProxy.manual("nginx", 0, gatewayPort);
     }
 
-    private static ReverseProxy start(Path directory, String server, String origin) throws IOException {
+    private static ReverseProxy start(Path directory, String server, String origin)
+            throws IOException {
         String program = Installed.nginx();
         var config =
                 new StringBuilder(

@@ -1,7 +1,8 @@
 package io.taffrail.systemtest.libraries;
 
-import io.taffrail.systemtest.FreePorts;
 import static org.awaitility.Awaitility.await;
+
+import io.taffrail.systemtest.FreePorts;
 import io.taffrail.systemtest.Installed;
 import java.io.IOException;
 import java.net.URI;
@@ -15,14 +16,18 @@ public record ReverseProxy(Process process, String url, Path log) implements Aut
 
     public static ReverseProxy caddy(Path directory, int gatewayPort) throws IOException {
         int port = FreePorts.next();
-        String site = manual("caddyfile", 0, gatewayPort).replace(":80 {", ":" + port + " {\nbind 127.0.0.1");
+        String site =
+                manual("caddyfile", 0, gatewayPort)
+                        .replace(":80 {", ":" + port + " {\nbind 127.0.0.1");
         write(directory, "Caddyfile", "{\nadmin off\nauto_https off\n}\n" + site);
         return start(directory, port, Installed.program("caddy"), "run", "--config", "Caddyfile");
     }
 
     public static ReverseProxy traefik(Path directory, int gatewayPort) throws IOException {
         int port = FreePorts.next();
-        write(directory, "traefik.yml",
+        write(
+                directory,
+                "traefik.yml",
                 manual("yaml", 0, gatewayPort).replace(":80", "127.0.0.1:" + port)
                         + "global: {checkNewVersion: false, sendAnonymousUsage: false}\n");
         write(directory, "taffrail.yml", manual("yaml", 1, gatewayPort));
@@ -31,12 +36,24 @@ public record ReverseProxy(Process process, String url, Path log) implements Aut
 
     public static ReverseProxy haproxy(Path directory, int gatewayPort) throws IOException {
         int port = FreePorts.next();
-        write(directory, "haproxy.cfg",
+        write(
+                directory,
+                "haproxy.cfg",
                 manual("haproxy", 0, gatewayPort).replace("bind :80", "bind 127.0.0.1:" + port));
-        return start(directory, port, Installed.program("haproxy"), "-db", "-n", "200", "-f", "haproxy.cfg");
+        return start(
+                directory,
+                port,
+                Installed.program("haproxy"),
+                "-db",
+                "-n",
+                "200",
+                "-f",
+                "haproxy.cfg");
     }
 
-    /** A code block of the guide, by its language and its index among the blocks in that language. */
+    /**
+     * A code block of the guide, by its language and its index among the blocks in that language.
+     */
     static String manual(String language, int index, int gatewayPort) throws IOException {
         return Files.readString(Path.of("../docs/guides/reverse-proxy.md"))
                 .split("```" + language + "\n", -1)[index + 1]
@@ -48,15 +65,22 @@ public record ReverseProxy(Process process, String url, Path log) implements Aut
         Files.writeString(Files.createDirectories(directory).resolve(name), content);
     }
 
-    private static ReverseProxy start(Path directory, int port, String... command) throws IOException {
+    private static ReverseProxy start(Path directory, int port, String... command)
+            throws IOException {
         Path log = directory.resolve("proxy.log");
-        var builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+        var builder =
+                new ProcessBuilder(command)
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile());
         for (String variable : List.of("HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME")) {
             builder.environment().put(variable, directory.toString());
         }
         var proxy = new ReverseProxy(builder.start(), "http://127.0.0.1:" + port + "/kafka", log);
         try {
-            await().atMost(Duration.ofMinutes(1)).failFast(() -> !proxy.process.isAlive()).until(proxy::forwards);
+            await().atMost(Duration.ofMinutes(1))
+                    .failFast(() -> !proxy.process.isAlive())
+                    .until(proxy::forwards);
             return proxy;
         } catch (RuntimeException e) {
             proxy.close();

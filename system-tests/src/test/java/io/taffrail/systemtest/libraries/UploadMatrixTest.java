@@ -130,16 +130,20 @@ class UploadMatrixTest {
             }
         }
 
-        Program uploads = defaults.programs().run(LIMIT, "upload/with_pause.py", arguments.toArray(String[]::new));
+        Program uploads =
+                defaults.programs()
+                        .run(LIMIT, "upload/with_pause.py", arguments.toArray(String[]::new));
 
         assertThat(uploads.output().lines())
-                .containsExactlyElementsOf(arguments.stream().skip(1).map("200 2001 "::concat).toList());
+                .containsExactlyElementsOf(
+                        arguments.stream().skip(1).map("200 2001 "::concat).toList());
     }
 
     @ParameterizedTest
     @EnumSource(names = {"NGINX", "CADDY", "TRAEFIK", "HAPROXY"})
     void aProgramThatAsksForResultsGetsEachBeforeItsNextLine(Route route) throws Exception {
-        String url = defaults.url(route) + "/topics/" + defaults.newTopic(route, Map.of()) + "/records";
+        String url =
+                defaults.url(route) + "/topics/" + defaults.newTopic(route, Map.of()) + "/records";
         assertThat(defaults.programs().run(LIMIT, "upload/interactive.mjs", url).output())
                 .contains("{\"summary\":{\"ok\":5,\"failed\":0}}");
     }

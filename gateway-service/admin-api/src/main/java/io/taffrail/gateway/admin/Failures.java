@@ -82,13 +82,15 @@ public class Failures {
     }
 
     @ExceptionHandler
-    @Nullable ResponseEntity<?> onIncomplete(IncompleteResponseException failure, HttpServletRequest request) {
+    @Nullable ResponseEntity<?> onIncomplete(
+            IncompleteResponseException failure, HttpServletRequest request) {
         ResponseAbort.mark(request, failure);
         return null;
     }
 
     @ExceptionHandler
-    @Nullable ResponseEntity<?> onOther(Exception failure, HttpServletRequest request, HttpServletResponse response) {
+    @Nullable ResponseEntity<?> onOther(
+            Exception failure, HttpServletRequest request, HttpServletResponse response) {
         if (failure instanceof ErrorResponse known) {
             int status = known.getStatusCode().value();
             String detail = known.getBody().getDetail();
@@ -104,9 +106,9 @@ public class Failures {
         }
         LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), failure);
         if (response.isCommitted()) {
- ResponseAbort.mark(request);
- return null;
-}
+            ResponseAbort.mark(request);
+            return null;
+        }
         return respond(Problem.internalError(), request);
     }
 

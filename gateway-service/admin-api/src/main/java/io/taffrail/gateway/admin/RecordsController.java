@@ -28,7 +28,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The v3 produce API. It accepts a stream of JSON objects, each of which gets its response in order, or a small batch.
+ * The v3 produce API. It accepts a stream of JSON objects, each of which gets its response in
+ * order, or a small batch.
  */
 @RestController
 @RequestMapping("/v3/clusters/{cluster}/topics/{topic}")
@@ -66,14 +67,7 @@ public final class RecordsController {
         RequestKey key = RequestKey.of(call);
         if (key == null) {
             try (var text = TextBody.open(request)) {
-                pipeline.stream(
-                        call,
-                        topic.get(),
-                        ProduceAcks.ALL,
-timing,
-                        reports,
-                        records,
-                        text);
+                pipeline.stream(call, topic.get(), ProduceAcks.ALL, timing, reports, records, text);
             }
             return;
         }
@@ -86,8 +80,12 @@ timing,
     /** The status is always 200, so only a proxy or the client is a reason to delay it. */
     private ResultTiming timing(HttpCall call) {
         ResultTiming ifAbsent =
-                pipeline.defaultTiming() == ResultTiming.STREAM ? ResultTiming.STREAM : ResultTiming.AUTO;
-        return ResultTiming.of(call, ifAbsent) == ResultTiming.END ? ResultTiming.END : ResultTiming.STREAM;
+                pipeline.defaultTiming() == ResultTiming.STREAM
+                        ? ResultTiming.STREAM
+                        : ResultTiming.AUTO;
+        return ResultTiming.of(call, ifAbsent) == ResultTiming.END
+                ? ResultTiming.END
+                : ResultTiming.STREAM;
     }
 
     /** Returns 207 with the result of each entry. */

@@ -141,7 +141,10 @@ class UploadTest {
                     });
 
             assertThat(paused.end()).startsWith("HTTP/1.1 404").endsWith(LAST_CHUNK);
-            assertThat(objects.end()).startsWith("HTTP/1.1 200").contains("\"error_code\":404").endsWith(LAST_CHUNK);
+            assertThat(objects.end())
+                    .startsWith("HTTP/1.1 200")
+                    .contains("\"error_code\":404")
+                    .endsWith(LAST_CHUNK);
         }
     }
 

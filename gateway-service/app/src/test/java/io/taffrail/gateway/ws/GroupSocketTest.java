@@ -237,7 +237,8 @@ class GroupSocketTest {
     @Test
     void aMemberThatIgnoresPingsCanAskForCommitsOnSending() throws Exception {
         addTopic("mute", 1, 40);
-        try (var raw = RawSocket.open(gateway, "/topics/mute/ws?group=mute&ack=sent&from=earliest")) {
+        try (var raw =
+                RawSocket.open(gateway, "/topics/mute/ws?group=mute&ack=sent&from=earliest")) {
             assertThat(raw.readSkippingPings(0x81)).asString().contains("assigned");
             for (int i = 0; i < 40; i++) {
                 assertThat(raw.readSkippingPings(0x81))

@@ -5,7 +5,6 @@ import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
 import io.taffrail.gateway.consume.MemberPartitions.Lease.Phase;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions of one consumer, on any transport: its leases, its positions, and what may be
- * committed. A commit never passes the acknowledged offset, and moves back only after a seek. It uses no clock and no I/O; each method is atomic under one
- * lock.
+ * committed. A commit never passes the acknowledged offset, and moves back only after a seek. It
+ * uses no clock and no I/O; each method is atomic under one lock.
  */
 final class MemberPartitions {
     private final Map<TopicPartition, Lease> leases =

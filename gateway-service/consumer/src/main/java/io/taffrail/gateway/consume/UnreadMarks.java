@@ -1,7 +1,7 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -75,7 +75,11 @@ class GroupSubscriptionTest {
                 services.open(
                         options,
                         services.resolveMember(
-                                options, new GroupOptions(GROUP, isManual ? GroupOptions.Ack.MANUAL : GroupOptions.Ack.AUTO), Credit.unlimited()),
+                                options,
+                                new GroupOptions(
+                                        GROUP,
+                                        isManual ? GroupOptions.Ack.MANUAL : GroupOptions.Ack.AUTO),
+                                Credit.unlimited()),
                         sink,
                         new Notes());
         running = member.start();

@@ -2,9 +2,9 @@ package io.taffrail.gateway.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.MemberPartitions.Lease;
 import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
-import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -178,6 +178,6 @@ public final class RequestBody {
                                 + " than the limit of "
                                 + bytesMax
                                 + " bytes: send it in parts, or increase taffrail.gateway.body-bytes-max."
- + " An upload of NDJSON records has no limit: omit Content-Length, as curl -T - does"));
+                                + " An upload of NDJSON records has no limit: omit Content-Length, as curl -T - does"));
     }
 }

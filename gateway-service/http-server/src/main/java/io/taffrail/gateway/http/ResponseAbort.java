@@ -22,7 +22,11 @@ public final class ResponseAbort {
 
     /** Also logs the reason. */
     public static void mark(HttpServletRequest request, IncompleteResponseException reason) {
-        LOG.warn("{} {} was aborted: {}", request.getMethod(), request.getRequestURI(), reason.getMessage());
+        LOG.warn(
+                "{} {} was aborted: {}",
+                request.getMethod(),
+                request.getRequestURI(),
+                reason.getMessage());
         mark(request);
     }
 

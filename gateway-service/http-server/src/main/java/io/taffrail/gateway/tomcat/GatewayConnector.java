@@ -35,7 +35,8 @@ public final class GatewayConnector {
                 new HeaderLimitValve(),
                 new DiscardTimeoutValve(),
                 new RequestShareValve(),
-                new Http2ResetValve(), new AbortValve());
+                new Http2ResetValve(),
+                new AbortValve());
         factory.addConnectorCustomizers(connector -> {
             // Group names may contain slashes, which are encoded in a path as %2F and %5C.
             connector.setEncodedSolidusHandling("passthrough");

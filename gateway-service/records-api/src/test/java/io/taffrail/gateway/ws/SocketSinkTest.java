@@ -18,7 +18,7 @@ class SocketSinkTest {
     private final Counter dropped = Counter.builder("d").register(new SimpleMeterRegistry());
     private final Socket socket = new Socket(client, Clock.system());
     private final SocketSink sink =
-            new SocketSink(socket, "s", false, 0, Framing.ELEMENT, OnSlow.BLOCK, dropped);
+            new SocketSink(socket, "s", false, 0, Framing.ELEMENT, OnSlow.BLOCK, null, dropped);
 
     @Test
     void onSlowCloseClosesWith4410() {

@@ -76,8 +76,8 @@ public class RouteServlet extends HttpServlet {
         } catch (IOException e) {
             // The client has disconnected, or the gateway whose response was being relayed.
             if (response.isCommitted()) {
- ResponseAbort.mark(request);
-}
+                ResponseAbort.mark(request);
+            }
             LOG.debug(
                     "{} {} ended: {}", request.getMethod(), request.getRequestURI(), e.toString());
         } catch (RuntimeException | ServletException e) {
@@ -87,7 +87,8 @@ public class RouteServlet extends HttpServlet {
         }
     }
 
-    private void failOrAbort(HttpServletRequest request, HttpServletResponse response, Problem problem)
+    private void failOrAbort(
+            HttpServletRequest request, HttpServletResponse response, Problem problem)
             throws IOException {
         if (response.isCommitted()) {
             ResponseAbort.mark(request);

@@ -63,7 +63,8 @@ public final class ProduceEndpoint {
         boolean hasEnvelopes = NdjsonLines.hasEnvelopes(call);
         boolean isArray = NdjsonLines.isArray(call);
         boolean isOneValue = !hasEnvelopes && !isArray && !LINES.contains(call.mediaType());
-        boolean asksForStream = ResultTiming.requested(call, ResultTiming.AUTO) == ResultTiming.STREAM;
+        boolean asksForStream =
+                ResultTiming.requested(call, ResultTiming.AUTO) == ResultTiming.STREAM;
         boolean isEvent = EventRequest.isEvent(call);
         if (call.query("key_from") != null && (!isEvent || CsvRows.isRequested(call))) {
             throw new ProblemException(

@@ -202,9 +202,7 @@ public final class ReportWindow implements Deliveries {
         }
     }
 
-    /**
-     * Returns whether the upload stays open and this short for the period.
-     */
+    /** Returns whether the upload stays open and this short for the period. */
     boolean staysWithin(int recordsMax, Duration period) throws InterruptedException {
         lock.lock();
         try {

@@ -14,7 +14,13 @@ public enum ResultTiming {
     AUTO;
 
     private static final List<String> PROXY_HEADERS =
-            List.of("Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP", "Via");
+            List.of(
+                    "Forwarded",
+                    "X-Forwarded-For",
+                    "X-Forwarded-Host",
+                    "X-Forwarded-Proto",
+                    "X-Real-IP",
+                    "Via");
 
     /**
      * Never {@link #AUTO} behind a proxy. Once a response has started, Caddy and Traefik discard

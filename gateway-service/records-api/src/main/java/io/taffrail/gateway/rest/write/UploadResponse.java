@@ -8,7 +8,6 @@ import io.taffrail.gateway.rest.write.ReportWindow.Totals;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,13 +58,10 @@ final class UploadResponse {
         this.isCurl = isCurl(call);
     }
 
-    /**
-     * Unlike a library's caller, curl always reads the whole response, and reports an abort.
-     */
+    /** Unlike a library's caller, curl always reads the whole response, and reports an abort. */
     private static boolean isCurl(HttpCall call) {
         String agent = call.header("User-Agent");
-        return agent != null
-                && agent.startsWith("curl/");
+        return agent != null && agent.startsWith("curl/");
     }
 
     /** Called before the body is read. */
@@ -149,7 +145,9 @@ final class UploadResponse {
     }
 
     private void sendAtTheEnd(Totals totals) throws IOException, InterruptedException {
-        if (!format.isAlwaysOk() && totals.isSuccess() && "minimal".equals(call.preference("return"))) {
+        if (!format.isAlwaysOk()
+                && totals.isSuccess()
+                && "minimal".equals(call.preference("return"))) {
             call.empty(okStatus == 200 ? 204 : okStatus);
             return;
         }
