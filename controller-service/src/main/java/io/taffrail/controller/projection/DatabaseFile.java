@@ -51,7 +51,7 @@ final class DatabaseFile extends SimpleDriverDataSource {
                     DataUtils.ERROR_FILE_LOCKED);
 
     private final Path path;
-    private final AtomicReference<@Nullable SQLException> damage = new AtomicReference<>();
+    private final AtomicReference<@Nullable Exception> damage = new AtomicReference<>();
     private volatile int loginTimeoutS;
     private volatile Runnable onDamage = () -> {};
 
@@ -87,7 +87,13 @@ final class DatabaseFile extends SimpleDriverDataSource {
     }
 
     void report(SQLException failure) {
-        if (isDamage(failure) && Files.exists(path) && damage.compareAndSet(null, failure)) {
+        if (isDamage(failure)) {
+            markDamaged(failure);
+        }
+    }
+
+    void markDamaged(Exception failure) {
+        if (Files.exists(path) && damage.compareAndSet(null, failure)) {
             onDamage.run();
         }
     }
@@ -113,7 +119,7 @@ final class DatabaseFile extends SimpleDriverDataSource {
 
     /** If it returns true, all connections are closed, and the next opens an empty database. */
     synchronized boolean replaceIfDamaged() {
-        SQLException failure = damage.get();
+        Exception failure = damage.get();
         if (failure == null) {
             return false;
         }

@@ -3,9 +3,9 @@ package io.taffrail.controller.projection;
 import com.zaxxer.hikari.HikariDataSource;
 import io.taffrail.kernel.runtime.Clock;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import javax.sql.DataSource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
@@ -25,8 +25,15 @@ public final class ProjectionDatabase {
     /** Must change whenever {@code projection.sql} changes. */
     private static final int LAYOUT = 1;
 
-    private static final String DROP_ALL =
-            "drop table if exists projection_layout, projection_position, topic_view, partition_view, node_view, config_view, history_event";
+    private static final List<String> TABLES =
+            List.of(
+                    "projection_layout",
+                    "projection_position",
+                    "topic_view",
+                    "partition_view",
+                    "node_view",
+                    "config_view",
+                    "history_event");
 
     /**
      * SQLSTATE class 08, and PostgreSQL's states for a server that is starting, stopping or out of
@@ -106,14 +113,22 @@ public final class ProjectionDatabase {
         return source;
     }
 
-    private static void prepare(DataSource source) {
+    private static void prepare(HikariDataSource source) {
         var jdbc = new JdbcTemplate(source);
         if (layout(jdbc) != LAYOUT) {
-            jdbc.execute(DROP_ALL);
+            jdbc.execute("drop table if exists " + String.join(", ", TABLES));
             new ResourceDatabasePopulator(
                             new ClassPathResource("projection.sql", ProjectionDatabase.class))
                     .execute(source);
             jdbc.update("insert into projection_layout (version) values (?)", LAYOUT);
+        } else if (source.getDataSource() instanceof DatabaseFile file) {
+            // H2 opens a file without the tables whose root page it cannot read.
+            try {
+                TABLES.forEach(table -> jdbc.execute("select 1 from " + table + " where false"));
+            } catch (BadSqlGrammarException noSuchTable) {
+                file.markDamaged(noSuchTable);
+                throw noSuchTable;
+            }
         }
     }
 

@@ -72,13 +72,17 @@ class DatabaseFileTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void damageThatAQueryOrAWriteFindsLaterIsRepaired(boolean isQuery) throws Exception {
-        damageThePagesWith("topic-151");
+        // Only a row of partition_view has the name after a partition's and a topic's id.
+        damageTheNameAfter("-0.{38}");
         try (var source = open(VersionedFile.prepare(directory));
                 var tailer = follow(source)) {
             assertThat(directory).isDirectoryNotContaining("glob:**.damaged");
 
             if (isQuery) {
-                assertThatThrownBy(() -> names(source)).isInstanceOf(DataAccessException.class);
+                assertThatThrownBy(() ->
+                                new JdbcTemplate(source)
+                                        .queryForList("select * from partition_view"))
+                        .isInstanceOf(DataAccessException.class);
             } else {
                 create("after");
                 tailer.onSnapshot(log.image());
@@ -91,11 +95,23 @@ class DatabaseFileTest {
         }
     }
 
+    @Test
+    void aFileThatOpensWithoutOneOfItsTablesIsRebuilt() throws Exception {
+        damageTheNameAfter("");
+        try (var source = open(VersionedFile.prepare(directory));
+                var _ = follow(source)) {
+            assertThat(names(source)).hasSize(TOPICS);
+        }
+    }
+
     /** The byte before a short string has its type, which H2 then does not know. */
-    private void damageThePagesWith(String value) throws Exception {
+    private void damageTheNameAfter(String pattern) throws Exception {
         Path file = directory.resolve("projection.mv.db");
         String content = Files.readString(file, ISO_8859_1);
-        Files.writeString(file, content.replaceAll("(?s)." + value, "\u00ff" + value), ISO_8859_1);
+        Files.writeString(
+                file,
+                content.replaceAll("(?s)(" + pattern + ").(topic-151)", "$1\u00ff$2"),
+                ISO_8859_1);
     }
 
     private void create(String topic) throws Exception {
