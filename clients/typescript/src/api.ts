@@ -295,7 +295,7 @@ export type SeekFrame = {
   resume?: string;
 };
 
-export type ServerFrame = SubscribedFrame | RecordFrame | EventFrame | RecordsFrame | AssignmentFrame | AckedFrame | SettledFrame | SignalFrame | SkippedFrame | ResetFrame | ProducedFrame | CommittedFrame | LagFrame | ErrorFrame | GoingAwayFrame;
+export type ServerFrame = SubscribedFrame | RecordFrame | EventFrame | RecordsFrame | AssignmentFrame | AckedFrame | SettledFrame | SignalFrame | SkippedFrame | ResetFrame | ProducedFrame | CommittedFrame | LagFrame | WarningFrame | ErrorFrame | GoingAwayFrame;
 
 /** One result for each receipt of a queue command. */
 export type SettledFrame = {
@@ -334,7 +334,7 @@ export type SubscribeFrame = {
   /** A resume token. It takes precedence over from. */
   resume?: string;
   group?: string;
-  ack?: "auto" | "manual";
+  ack?: "auto" | "manual" | "sent";
   format?: DataFormats | "records" | "cloudevents";
   filter?: string | Array<string> | Record<string, unknown>;
   credit?: number | {
@@ -394,6 +394,14 @@ export type TransactionFrame = {
   id?: string;
   records?: Array<RecordEnvelope>;
   offsets?: Record<string, Array<PartitionOffset>>;
+};
+
+/** A member with ack auto has sent no pong. It still receives records, but they are not committed. */
+export type WarningFrame = {
+  type: "warning";
+  id?: string;
+  reason: "no_pong";
+  detail: string;
 };
 
 /** Subscribes to the lag of a group, or of all groups. */
