@@ -24,9 +24,27 @@ final class AbortValve extends ValveBase {
             } catch (IOException e) {
                 // The client has disconnected.
             }
-            // Otherwise Tomcat ends an HTTP/2 stream normally before it resets it.
             response.setSuspended(true);
+            if (RequestConnection.isHttp2(request)) {
+                closeWithoutEndOfStream(response);
+            }
             response.getCoyoteResponse().action(ActionCode.CLOSE_NOW, null);
+        }
+    }
+
+    /**
+     * Tomcat ends a stream normally before it resets it, and clients then ignore the reset. With
+     * trailers, only they carry the end of the stream, so it is never sent if they fail.
+     */
+    private static void closeWithoutEndOfStream(Response response) {
+        try {
+            response.getCoyoteResponse()
+                    .setTrailerFields(() -> {
+                        throw new IllegalStateException("the response is aborted");
+                    });
+            response.getCoyoteResponse().action(ActionCode.CLOSE, null);
+        } catch (IllegalStateException e) {
+            // The trailers have failed, or the stream had already ended.
         }
     }
 }
