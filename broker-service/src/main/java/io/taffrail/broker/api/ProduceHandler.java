@@ -10,7 +10,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Rejected;
-import io.taffrail.broker.storage.validation.Predecessor;
+import io.taffrail.broker.storage.validation.BatchOrder;
 import io.taffrail.broker.storage.validation.RecordErrorLimit;
 import io.taffrail.broker.storage.validation.RecordFault;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -118,7 +118,7 @@ final class ProduceHandler implements ApiHandler {
                         : partitions.find(topic.name(), data.index());
         ByteBuffer records =
                 data.records() instanceof MemoryRecords memory ? memory.buffer() : null;
-        RejectedBatches.Batch batch =
+        BatchOrder order =
                 rejectedBatches.of(
                         exchange.peer(),
                         byId ? topic.topicId() : topic.name(),
@@ -126,8 +126,8 @@ final class ProduceHandler implements ApiHandler {
                         records);
         if (partition == null) {
             Rejection notHere = notFound(byId, topic, data.index());
-            operation.reject(
-                    partitionResponse, batch == null ? notHere : batch.onRejected(notHere));
+            order.onRejected(notHere);
+            operation.reject(partitionResponse, notHere);
             return;
         }
         if (records != null && RestoredRecords.areIn(request)) {
@@ -183,11 +183,7 @@ final class ProduceHandler implements ApiHandler {
         partition.append(
                 new PendingAppend(
                         new AppendRequest(
-                                records,
-                                origin,
-                                exchange.peer(),
-                                exchange.quota(),
-                                batch == null ? Predecessor.NOT_REJECTED : batch),
+                                records, origin, exchange.peer(), exchange.quota(), order),
                         acksOf(request),
                         exchange.receivedNs()
                                 + (request.acks() == 0 ? NO_ACKS_TIMEOUT_MS : request.timeoutMs())
@@ -195,7 +191,7 @@ final class ProduceHandler implements ApiHandler {
                         exchange.frame()::release,
                         result ->
                                 operation.onResult(
-                                        partitionResponse, partition, asReported(batch, result)),
+                                        partitionResponse, partition, order.report(result)),
                         null,
                         isTransactional && transactionalId != null
                                 ? transactions.of(
@@ -205,15 +201,6 @@ final class ProduceHandler implements ApiHandler {
                                         records)
                                 : null,
                         exchange.asWriteSource()));
-    }
-
-    private static AppendResult asReported(
-            RejectedBatches.@Nullable Batch batch, AppendResult result) {
-        if (batch == null || !(result instanceof Rejected rejected)) {
-            return result;
-        }
-        Rejection reported = batch.onRejected(rejected.rejected());
-        return reported.equals(rejected.rejected()) ? result : new Rejected(reported);
     }
 
     /** The records are not validated, so only a super user may send them. */

@@ -1,6 +1,6 @@
 package io.taffrail.broker.api;
 
-import io.taffrail.broker.storage.validation.Predecessor;
+import io.taffrail.broker.storage.validation.BatchOrder;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
@@ -11,13 +11,13 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last batch of each idempotent producer and partition that this broker has rejected with a
- * retriable error. The cause can end while later batches are in flight, which then get the same
- * error. Otherwise they would overtake a new producer's first batch, or get
+ * The last batch of each idempotent producer and partition that this broker has rejected, and that
+ * the producer may send again. The later batches that are in flight get a retriable error, even if
+ * the cause has ended. Otherwise they would overtake a new producer's first batch, or get
  * OUT_OF_ORDER_SEQUENCE_NUMBER, which is fatal for librdkafka before 2.3 after a lost connection.
  * Thread-safe.
  */
-final class RejectedBatches {
+public final class RejectedBatches {
 
     // Entries only have to outlast the batches that are in flight.
     private static final int REMEMBERED_MAX = 16_384;
@@ -25,6 +25,12 @@ final class RejectedBatches {
 
     /** Longer than any valid topic name. */
     private static final int NAME_LENGTH_MAX = 255;
+
+    /** Every client retries this error, and it raises no alert. */
+    private static final Rejection BEHIND =
+            new Rejection(
+                    ErrorCode.LEADER_NOT_AVAILABLE,
+                    "an earlier batch of the producer was too large or corrupt: retry this one after it");
 
     /** Includes the connection, because a closed one can still deliver what the next repeats. */
     private record Lane(Object connection, Object topic, int partition, long id, short epoch) {}
@@ -45,24 +51,23 @@ final class RejectedBatches {
     private final Clock clock;
     private final LinkedHashMap<Lane, Failure> failures = new LinkedHashMap<>();
 
-    RejectedBatches(Clock clock) {
+    public RejectedBatches(Clock clock) {
         this.clock = clock;
     }
 
     /**
      * @param topic the name or the id, whichever the request has
-     * @return null if the records have no sequence numbers
      */
-    @Nullable Batch of(
+    public BatchOrder of(
             Object connection, Object topic, int partition, @Nullable ByteBuffer records) {
         if (records == null
                 || records.remaining() < BatchHeader.SIZE_BYTES
                 || (topic instanceof String name && name.length() > NAME_LENGTH_MAX)) {
-            return null;
+            return BatchOrder.NONE;
         }
         var header = new BatchHeader().wrap(records, records.position());
         if (!header.hasProducerId()) {
-            return null;
+            return BatchOrder.NONE;
         }
         var lane =
                 new Lane(connection, topic, partition, header.producerId(), header.producerEpoch());
@@ -88,7 +93,7 @@ final class RejectedBatches {
     }
 
     /** One attempt to append a batch. It outlives the batch's bytes. */
-    final class Batch implements Predecessor {
+    private final class Batch implements BatchOrder {
 
         private final Lane lane;
         private final int sequence;
@@ -103,16 +108,16 @@ final class RejectedBatches {
             return inherit(lane, sequence);
         }
 
-        /** Records the rejection, and returns the one that the producer receives. */
-        Rejection onRejected(Rejection rejection) {
-            if (rejection.reason().isRetriable()) {
+        @Override
+        public void onRejected(Rejection rejection) {
+            ErrorCode reason = rejection.reason();
+            if (reason.isRetriable()) {
                 remember(lane, sequence, rejection);
+            } else if (reason == ErrorCode.MESSAGE_TOO_LARGE
+                    || reason == ErrorCode.CORRUPT_MESSAGE) {
+                // The Java producer splits or repeats such a batch, and keeps its sequences.
+                remember(lane, sequence, BEHIND);
             }
-            Rejection inherited =
-                    rejection.reason() == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER
-                            ? takeRejection()
-                            : null;
-            return inherited == null ? rejection : inherited;
         }
     }
 }

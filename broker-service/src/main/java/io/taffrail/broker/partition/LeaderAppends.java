@@ -11,8 +11,6 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
-import io.taffrail.protocol.records.BatchHeader;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,7 +24,6 @@ import java.util.List;
 final class LeaderAppends {
 
     private static final long PACE_CHECK_MS = 20;
-    private static final int REJECTED_HEADERS_MAX = 256;
 
     private final PartitionId id;
     private final Loop loop;
@@ -42,12 +39,6 @@ final class LeaderAppends {
     private final EarlyAppends earlyAppends;
     private final TransactionStarts transactionStarts;
     private final SchemaWaits schemaWaits;
-
-    /**
-     * The headers of batches that were rejected for an unavailable log or too few replicas. Later
-     * batches of the same producers must not overtake them.
-     */
-    private final List<AppendRequest> rejectedHeaders = new ArrayList<>();
 
     private List<PendingAppend> pending = new ArrayList<>();
 
@@ -161,10 +152,6 @@ final class LeaderAppends {
     private void append(List<PendingAppend> batch) {
         switch (leader.access()) {
             case LeaderAccess.Granted(LeaderState state, PartitionLog log) -> {
-                if (!rejectedHeaders.isEmpty()) {
-                    log.onRejected(rejectedHeaders);
-                    rejectedHeaders.clear();
-                }
                 long bytesBefore = state.hasFollowers() ? log.view().sizeInBytes() : 0;
                 writeInOrder(state, log, batch);
                 if (state.hasFollowers()) {
@@ -175,27 +162,7 @@ final class LeaderAppends {
             }
             case LeaderAccess.NotLeading(Rejection rejection) ->
                     rejectUnlessEarly(batch, rejection);
-            case LeaderAccess.Unavailable(Rejection rejection) -> {
-                batch.forEach(append -> rememberRejected(append.request()));
-                reject(batch, rejection);
-            }
-        }
-    }
-
-    private void rememberRejected(AppendRequest request) {
-        ByteBuffer batch = request.batches();
-        int size = BatchHeader.SIZE_BYTES;
-        if (batch.remaining() >= size
-                && new BatchHeader().wrap(batch, batch.position()).hasProducerId()) {
-            var header =
-                    new AppendRequest(
-                            ByteBuffer.allocate(size).put(0, batch, batch.position(), size),
-                            request.origin());
-            rejectedHeaders.remove(header);
-            rejectedHeaders.add(header);
-            if (rejectedHeaders.size() > REJECTED_HEADERS_MAX) {
-                rejectedHeaders.removeFirst();
-            }
+            case LeaderAccess.Unavailable(Rejection rejection) -> reject(batch, rejection);
         }
     }
 
@@ -316,7 +283,6 @@ final class LeaderAppends {
         List<PendingAppend> admitted = new ArrayList<>(batch.size());
         for (PendingAppend append : batch) {
             if (append.acks() == Acks.ALL) {
-                rememberRejected(append.request());
                 append.release().run();
                 append.onResult().accept(new Rejected(tooFew));
             } else {
@@ -380,7 +346,6 @@ final class LeaderAppends {
      * Fails all pending appends; this broker can no longer tell whether their records will survive.
      */
     void failAll(Rejection reason) {
-        rejectedHeaders.clear();
         transactionStarts.failAll(reason);
         schemaWaits.failAll(reason);
         pendingAcksAll.failAll(reason);

@@ -91,7 +91,11 @@ public record PendingAppend(
     PendingAppend confirmed() {
         return new PendingAppend(
                 new AppendRequest(
-                        request.batches(), AppendOrigin.CONFIRMED_CLIENT, null, request.timer()),
+                        request.batches(),
+                        AppendOrigin.CONFIRMED_CLIENT,
+                        null,
+                        request.timer(),
+                        request.order()),
                 acks,
                 deadlineNs,
                 release,

@@ -106,7 +106,17 @@ class PipelinedProduceTest {
         assertThat(produce(1)).containsExactly(Errors.MESSAGE_TOO_LARGE);
         valueBytes = 1;
 
-        assertThat(produce(2)).containsExactly(NOT_LEADER_OR_FOLLOWER);
+        assertThat(produce(2)).containsExactly(Errors.LEADER_NOT_AVAILABLE);
+    }
+
+    @Test
+    void aNewProducerThatGivesUpItsFirstBatchContinuesWithTheNext() throws Exception {
+        broker.set("min.insync.replicas", "2");
+        assertThat(produce(0, 1)).containsOnly(Errors.NOT_ENOUGH_REPLICAS);
+        broker.set("min.insync.replicas", "1");
+
+        assertThat(produce(2)).containsExactly(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(produce(1, 2)).containsOnly(NONE);
     }
 
     @Test

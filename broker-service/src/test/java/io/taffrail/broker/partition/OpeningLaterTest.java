@@ -2,6 +2,7 @@ package io.taffrail.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.broker.api.RejectedBatches;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
@@ -10,7 +11,9 @@ import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.kernel.runtime.WorkTimer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -119,15 +122,21 @@ class OpeningLaterTest {
         failures.add(new DiskFullException("no space left"));
         var appended = new ArrayList<Boolean>();
 
-        for (int sequence : new int[] {0, 1, 2, 1, 0, 1, 2}) {
+        var rejected = new RejectedBatches(Clock.system());
+        for (int sequence : new int[] {0, 1, 2, 3, 0, 1, 2}) {
+            var batch = TestLog.idempotentBatch(7, sequence);
+            var order = rejected.of(this, "orders", 0, batch);
             follower.append(
                     new PendingAppend(
                             new AppendRequest(
-                                    TestLog.idempotentBatch(7, sequence), AppendOrigin.CLIENT),
+                                    batch, AppendOrigin.CLIENT, this, WorkTimer.NONE, order),
                             Acks.NONE,
                             Long.MAX_VALUE,
                             () -> {},
-                            result -> appended.add(result instanceof AppendResult.Appended)));
+                            result ->
+                                    appended.add(
+                                            order.report(result)
+                                                    instanceof AppendResult.Appended)));
         }
 
         assertThat(appended).containsExactly(false, false, false, false, true, true, true);

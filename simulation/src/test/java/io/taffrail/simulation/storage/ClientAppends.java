@@ -2,12 +2,15 @@ package io.taffrail.simulation.storage;
 
 import static io.taffrail.simulation.cluster.Violation.require;
 
+import io.taffrail.broker.api.RejectedBatches;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.WorkTimer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +39,7 @@ final class ClientAppends {
         }
         int count = 1 + random.nextInt(4);
         var requests = new ArrayList<AppendRequest>();
+        var rejected = new RejectedBatches(Clock.system());
         for (int i = 0; i < count; i++) {
             if (producers.wantMarker()) {
                 requests.add(
@@ -45,7 +49,13 @@ final class ClientAppends {
             int producer = producers.anyOrNone();
             int recordCount = 1 + random.nextInt(5);
             ByteBuffer batch = producers.batch(producer, recordCount, stage.nowMs());
-            requests.add(new AppendRequest(batch, AppendOrigin.CONFIRMED_CLIENT));
+            requests.add(
+                    new AppendRequest(
+                            batch,
+                            AppendOrigin.CONFIRMED_CLIENT,
+                            null,
+                            WorkTimer.NONE,
+                            rejected.of(this, "topic", 0, batch)));
         }
         if (syncs.isWaiting()) {
             stage.mark(Mark.APPEND_DURING_SYNC);

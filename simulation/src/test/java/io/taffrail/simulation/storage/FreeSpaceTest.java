@@ -3,6 +3,7 @@ package io.taffrail.simulation.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.broker.api.RejectedBatches;
 import io.taffrail.broker.storage.Checkpoint;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.LogFiles;
@@ -22,6 +23,8 @@ import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.VolumeLimits;
 import io.taffrail.kernel.disk.DiskFullException;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.WorkTimer;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.simulation.disk.SimDisk;
@@ -45,6 +48,7 @@ class FreeSpaceTest {
     private final SimDisk disk = new SimDisk(new Random(1));
     private LogDirectory directory;
     private PartitionLog orders;
+    private final RejectedBatches rejectedBatches = new RejectedBatches(Clock.system());
 
     @BeforeEach
     void start() throws IOException {
@@ -186,14 +190,13 @@ class FreeSpaceTest {
     }
 
     @Test
-    void aRejectedFirstBatchIsForgottenWhenAnotherLeaderHasAcceptedIt() throws IOException {
+    void aRejectedFirstBatchDelaysNothingOnceAnotherLeaderHasAcceptedIt() throws IOException {
         fillWithOtherData();
         directory.volume().refreshSpace();
         assertThat(append(orders, sequenced(0))).isInstanceOf(Rejected.class);
         disk.delete(FILLER);
         directory.volume().refreshSpace();
         orders.appendAsFollower(sequenced(0), NOW_MS);
-        orders.tidy(1, NOW_MS + 10);
 
         assertThat(append(orders, sequenced(1))).isInstanceOf(Appended.class);
     }
@@ -305,8 +308,13 @@ class FreeSpaceTest {
         orders.completeSync(task);
     }
 
-    private static AppendResult append(PartitionLog log, ByteBuffer batch) {
-        return log.append(new AppendRequest(batch, AppendOrigin.CLIENT), 0, NOW_MS);
+    private AppendResult append(PartitionLog log, ByteBuffer batch) {
+        var order = rejectedBatches.of(this, log, 0, batch);
+        return order.report(
+                log.append(
+                        new AppendRequest(batch, AppendOrigin.CLIENT, this, WorkTimer.NONE, order),
+                        0,
+                        NOW_MS));
     }
 
     private static ByteBuffer batch() {

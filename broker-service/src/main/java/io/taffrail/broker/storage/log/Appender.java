@@ -6,8 +6,10 @@ import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
+import io.taffrail.broker.storage.validation.AppendResult.Awaited;
 import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.broker.storage.validation.BatchAdmission;
+import io.taffrail.broker.storage.validation.BatchOrder;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.broker.storage.volume.FreeSpace;
 import io.taffrail.kernel.config.MirrorConfigs;
@@ -54,12 +56,12 @@ final class Appender {
     private final ArrayList<PendingBatch> pending = new ArrayList<>();
     private long pendingBytes;
     private int pendingAborts;
-    private boolean isLeading;
     private long nextOffset;
 
     /** A batch that has its offsets and waits for the write. */
     private record PendingBatch(
             int request,
+            BatchOrder order,
             long baseOffset,
             long lastOffset,
             int sizeBytes,
@@ -72,7 +74,7 @@ final class Appender {
         this.state = state;
         this.validator = validator;
         this.admission = new BatchAdmission(validator);
-        this.producers = new ProducerCheck(state, validator.delayedProducers());
+        this.producers = new ProducerCheck(state);
         this.jitterSeed = state.directory.toString().hashCode();
         this.isInternal = PartitionName.isOfStateTopic(state.directory);
     }
@@ -87,7 +89,6 @@ final class Appender {
             throws IOException {
         var results = new AppendResult[requests.size()];
         nextOffset = state.endOffset();
-        isLeading = true;
         admission.beginTurn();
         producers.beginTurn();
         for (int i = 0; i < results.length; i++) {
@@ -118,7 +119,7 @@ final class Appender {
                                 results);
             }
             if (result == null) {
-                enqueue(i, batch, leaderEpoch, nowMs);
+                enqueue(i, request.order(), batch, leaderEpoch, nowMs);
                 // Only recompressed batches are on the heap, and they may be much larger than sent.
                 if (state.config().compression() != null
                         && pendingBytes >= RECOMPRESSED_BYTES_MAX) {
@@ -126,6 +127,9 @@ final class Appender {
                 }
             } else {
                 results[i] = result;
+                if (result instanceof Rejected rejected && rejected.awaited() == Awaited.NOTHING) {
+                    request.order().onRejected(rejected.rejected());
+                }
             }
         }
         flush(results);
@@ -144,14 +148,13 @@ final class Appender {
                         case RESTORE -> restore(request.batches(), leaderEpoch, nowMs);
                         // No transaction has records here, and its coordinator must not wait.
                         case MARKER, NEXT_EPOCH_MARKER -> atEnd();
-                        case CLIENT, NEXT_EPOCH_CLIENT, CONFIRMED_CLIENT, COORDINATOR ->
-                                reject(request);
+                        case CLIENT, NEXT_EPOCH_CLIENT, CONFIRMED_CLIENT, COORDINATOR -> readOnly();
                     };
         }
         return results;
     }
 
-    private Rejected reject(AppendRequest request) {
+    private Rejected readOnly() {
         if (state.config().isMirrored()) {
             PartitionName name =
                     PartitionName.ofDirectory(String.valueOf(state.directory.getFileName()));
@@ -159,8 +162,6 @@ final class Appender {
                     MirrorConfigs.readOnly(
                             name == null ? state.directory.toString() : name.topic()));
         }
-        // The producer will retry, and its later batches must not overtake this one.
-        onRejected(List.of(request));
         return RESTORING;
     }
 
@@ -209,16 +210,6 @@ final class Appender {
                 false);
     }
 
-    /** Records requests that were rejected for lack of space before they were validated. */
-    void onRejected(List<AppendRequest> requests) {
-        for (AppendRequest request : requests) {
-            ByteBuffer batch = request.batches();
-            if (batch.remaining() >= BatchHeader.SIZE_BYTES) {
-                producers.onRejected(batch, batch.position());
-            }
-        }
-    }
-
     private @Nullable AppendResult checkProducer(AppendRequest request) throws IOException {
         try {
             return producers.check(request, nextOffset);
@@ -257,9 +248,6 @@ final class Appender {
             }
             return null;
         } catch (DiskFullException e) {
-            if (request != null) {
-                producers.onRejected(batch, batch.position());
-            }
             return full(e);
         }
     }
@@ -284,13 +272,15 @@ final class Appender {
         return ageMs > state.config().rollMs(jitterSeed);
     }
 
-    private void enqueue(int request, ByteBuffer batch, int leaderEpoch, long nowMs)
+    private void enqueue(
+            int request, BatchOrder order, ByteBuffer batch, int leaderEpoch, long nowMs)
             throws IOException {
         header.wrap(batch, batch.position());
         header.baseOffset(nextOffset);
         header.partitionLeaderEpoch(leaderEpoch);
         add(
                 request,
+                order,
                 batch,
                 validator.maxTimestamp(),
                 nextOffset + validator.maxTimestampDelta(),
@@ -301,6 +291,7 @@ final class Appender {
     /** The header must wrap the batch, whose offset and epoch are final. */
     private void add(
             int request,
+            BatchOrder order,
             ByteBuffer batch,
             long maxTimestamp,
             long maxTimestampOffset,
@@ -314,6 +305,7 @@ final class Appender {
         pending.add(
                 new PendingBatch(
                         request,
+                        order,
                         header.baseOffset(),
                         header.lastOffset(),
                         batch.remaining(),
@@ -324,9 +316,6 @@ final class Appender {
         pendingBytes += batch.remaining();
         nextOffset = header.nextOffset();
         if (header.hasProducerId()) {
-            if (!isLeading) {
-                validator.delayedProducers().forget(state.directory, header);
-            }
             TransactionMarker marker =
                     header.isControl() ? TransactionMarker.in(batch, header.position()) : null;
             AbortedTransaction aborted = state.producers.update(header, marker, nowMs);
@@ -369,12 +358,10 @@ final class Appender {
             }
             state.producers.rollBack();
             nextOffset = state.endOffset();
-            for (int i = 0; i < pending.size(); i++) {
-                PendingBatch batch = pending.get(i);
-                results[batch.request] = full(e);
-                if (isLeading) {
-                    producers.onRejected(buffers[i], buffers[i].limit() - batch.sizeBytes);
-                }
+            Rejected full = full(e);
+            for (PendingBatch batch : pending) {
+                results[batch.request] = full;
+                batch.order.onRejected(full.rejected());
             }
             rollBackDuplicates(results, e);
             return false;
@@ -418,7 +405,7 @@ final class Appender {
                         false);
     }
 
-    AppendResult full(DiskFullException e) {
+    Rejected full(DiskFullException e) {
         if (e.isOutOfDescriptors()) {
             return new Rejected(
                     new Rejection(ErrorCode.KAFKA_STORAGE_ERROR, String.valueOf(e.getMessage())));
@@ -446,7 +433,6 @@ final class Appender {
             throws IOException {
         var results = new AppendResult[1];
         nextOffset = state.endOffset();
-        isLeading = false;
         long firstOffset = -1;
         int position = batches.position();
         while (batches.limit() - position >= BatchHeader.SIZE_BYTES) {
@@ -480,6 +466,7 @@ final class Appender {
             firstOffset = firstOffset < 0 ? header.baseOffset() : firstOffset;
             add(
                     0,
+                    BatchOrder.NONE,
                     batch,
                     header.maxTimestamp(),
                     header.lastOffset(),

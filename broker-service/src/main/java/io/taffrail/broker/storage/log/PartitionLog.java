@@ -150,21 +150,12 @@ public final class PartitionLog {
                 publish();
                 return results;
             } catch (DiskFullException e) {
-                appender.onRejected(requests);
                 return all(requests, appender.full(e));
             } catch (IOException e) {
                 fail(e);
             }
         }
         return all(requests, offline());
-    }
-
-    /**
-     * Records requests that were rejected before the log was open. Only their batch headers are
-     * read.
-     */
-    public void onRejected(List<AppendRequest> requests) {
-        appender.onRejected(requests);
     }
 
     private static AppendResult[] all(List<AppendRequest> requests, AppendResult result) {

@@ -10,7 +10,6 @@ import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Awaited;
 import io.taffrail.broker.storage.validation.AppendResult.Rejected;
-import io.taffrail.broker.storage.validation.DelayedProducers;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;
@@ -43,14 +42,7 @@ final class ProducerCheck {
                             ErrorCode.KAFKA_STORAGE_ERROR,
                             "the broker has no memory for the state of another producer (pool producer_state): retry, reuse producers instead of creating new ones, or increase TAFFRAIL_HEAP"));
 
-    private static final Rejected DELAYED =
-            new Rejected(
-                    new Rejection(
-                            ErrorCode.KAFKA_STORAGE_ERROR,
-                            "an earlier batch of the producer was rejected: retry that batch first"));
-
     private final LogState state;
-    private final DelayedProducers delayed;
     private final BatchHeader header = new BatchHeader();
 
     /**
@@ -59,8 +51,7 @@ final class ProducerCheck {
      */
     private final Set<Long> unconfirmedProducers = new HashSet<>();
 
-    ProducerCheck(LogState state, DelayedProducers delayed) {
-        this.delayed = delayed;
+    ProducerCheck(LogState state) {
         this.state = state;
     }
 
@@ -93,12 +84,12 @@ final class ProducerCheck {
         }
         boolean isNew =
                 request.origin().isClient() && state.producers.entryOf(header.producerId()) == null;
-        Rejection inherited = isNew ? request.predecessor().takeRejection() : null;
+        Rejection inherited = isNew ? request.order().takeRejection() : null;
         if (inherited != null) {
             return new Rejected(inherited);
         }
-        if (isNew && delayed.delays(state.directory, header, state.producers.hasRoom())) {
-            return state.producers.hasRoom() ? DELAYED : NO_MEMORY;
+        if (isNew && !state.producers.hasRoom()) {
+            return NO_MEMORY;
         }
         return switch (state.producers.check(header)) {
             case Verdict.InOrder() -> null;
@@ -114,19 +105,6 @@ final class ProducerCheck {
                             true);
             case Verdict.Invalid(Rejection wrong) -> new Rejected(wrong);
         };
-    }
-
-    /**
-     * Records a batch that was rejected for lack of space. If it is a producer's first, later ones
-     * must not overtake it.
-     */
-    void onRejected(ByteBuffer batch, int position) {
-        header.wrap(batch, position);
-        if (header.hasProducerId()
-                && !header.isControl()
-                && state.producers.entryOf(header.producerId()) == null) {
-            delayed.delays(state.directory, header, false);
-        }
     }
 
     /** A retry gets the time of its first attempt, which only the stored batch has. */

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  *     append returns
  * @param sender identifies the connection; null if unknown
  * @param timer measures the batch's validation and recompression
- * @param predecessor consulted if the log does not know the producer
+ * @param order keeps the batch behind its producer's rejected ones
  */
 public record AppendRequest(
         ByteBuffer batches,
         AppendOrigin origin,
         @Nullable Object sender,
         WorkTimer timer,
-        Predecessor predecessor) {
+        BatchOrder order) {
 
     private static final Object UNKNOWN_SENDER = "unknown";
 
@@ -34,7 +34,7 @@ public record AppendRequest(
 
     public AppendRequest(
             ByteBuffer batches, AppendOrigin origin, @Nullable Object sender, WorkTimer timer) {
-        this(batches, origin, sender, timer, Predecessor.NOT_REJECTED);
+        this(batches, origin, sender, timer, BatchOrder.NONE);
     }
 
     /**

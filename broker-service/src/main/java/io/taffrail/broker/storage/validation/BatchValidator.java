@@ -31,7 +31,6 @@ public final class BatchValidator {
     private final BatchHeader header = new BatchHeader();
     private final HeapLimits heap;
     private final SharedPool producerMemory;
-    private final DelayedProducers delayedProducers = new DelayedProducers();
     private final BatchReader reader;
 
     private final BatchRecompressor recompressor = new BatchRecompressor();
@@ -327,10 +326,6 @@ public final class BatchValidator {
                         + ": increase them on the topic, or send smaller batches"
                         + "; TAFFRAIL_HEAP also limits it, to "
                         + heap.appendedBatchBytes());
-    }
-
-    public DelayedProducers delayedProducers() {
-        return delayedProducers;
     }
 
     public SharedPool producerMemory() {

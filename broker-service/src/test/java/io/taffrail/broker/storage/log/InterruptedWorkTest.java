@@ -69,11 +69,11 @@ class InterruptedWorkTest {
         assertThatThrownBy(() -> at.log.truncateTo(0, NOW_MS))
                 .isInstanceOf(DiskFullException.class);
         assertThat(at.append(ByteBuffer.allocate(3))).isInstanceOf(Rejected.class);
-        assertThat(at.append(idempotent(7, 0, 0, 1))).isInstanceOf(Rejected.class);
+        assertThat(at.produce(idempotent(7, 0, 0, 1)).getFirst()).isInstanceOf(Rejected.class);
         disk.rejectDirectorySyncs(false);
 
-        assertThat(at.append(idempotent(7, 0, 1, 1))).isInstanceOf(Rejected.class);
-        assertThat(at.append(idempotent(7, 0, 0, 1))).isInstanceOf(Appended.class);
-        assertThat(at.append(idempotent(7, 0, 1, 1))).isInstanceOf(Appended.class);
+        assertThat(at.produce(idempotent(7, 0, 1, 1)).getFirst()).isInstanceOf(Rejected.class);
+        assertThat(at.produce(idempotent(7, 0, 0, 1)).getFirst()).isInstanceOf(Appended.class);
+        assertThat(at.produce(idempotent(7, 0, 1, 1)).getFirst()).isInstanceOf(Appended.class);
     }
 }

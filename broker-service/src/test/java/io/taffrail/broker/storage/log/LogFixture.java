@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.log;
 
+import io.taffrail.broker.api.RejectedBatches;
 import io.taffrail.broker.storage.BeforeTruncation;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.journal.SyncTask;
@@ -13,6 +14,8 @@ import io.taffrail.broker.storage.volume.Volume;
 import io.taffrail.broker.storage.volume.VolumeLimits;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.WorkTimer;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -22,6 +25,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A log in its own directory, with the operations that all tests use. */
 public final class LogFixture {
@@ -37,6 +42,7 @@ public final class LogFixture {
     long logStartOffset;
     Compacted compacted = Compacted.NEVER;
     public PartitionLog log;
+    private final RejectedBatches rejectedBatches = new RejectedBatches(Clock.system());
 
     public LogFixture(Path directory) {
         this.directory = directory;
@@ -120,6 +126,24 @@ public final class LogFixture {
 
     public AppendResult append(ByteBuffer batch) {
         return append(batch, 0);
+    }
+
+    /** Appends the batches in one write, as if they had arrived on one connection. */
+    List<AppendResult> produce(ByteBuffer... batches) {
+        List<AppendRequest> requests =
+                Stream.of(batches)
+                        .map(each ->
+                                new AppendRequest(
+                                        each,
+                                        AppendOrigin.CLIENT,
+                                        this,
+                                        WorkTimer.NONE,
+                                        rejectedBatches.of(this, "orders", 0, each)))
+                        .toList();
+        AppendResult[] results = log.appendAll(requests, 0, NOW_MS);
+        return IntStream.range(0, results.length)
+                .mapToObj(i -> requests.get(i).order().report(results[i]))
+                .toList();
     }
 
     public AppendResult append(ByteBuffer batch, int leaderEpoch) {

@@ -10,6 +10,7 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Rejected;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.SharedPool;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +37,11 @@ class LogUnderLoadTest {
             assertThat(at.append(idempotent(id, 0, 0, 1))).isInstanceOf(Appended.class);
         }
 
-        assertThat(((Rejected) at.append(idempotent(5, 0, 0, 1))).rejected().reason().isRetriable())
+        assertThat(
+                        ((Rejected) at.produce(idempotent(5, 0, 0, 1)).getFirst())
+                                .rejected()
+                                .reason()
+                                .isRetriable())
                 .isTrue();
         assertThat(at.append(idempotent(1, 0, 1, 1))).isInstanceOf(Appended.class);
         assertThat(at.append(batch(1))).isInstanceOf(Appended.class);
@@ -46,12 +51,34 @@ class LogUnderLoadTest {
         assertThat(((Appended) at.append(idempotent(2, 0, 0, 1))).isDuplicate()).isTrue();
         at.log.tidy(DAY_MS, NOW_MS + 600_000);
         // The batch that was in flight behind the rejected one does not overtake it.
-        assertThat(((Rejected) at.append(idempotent(5, 0, 1, 1))).rejected().reason().isRetriable())
+        assertThat(
+                        ((Rejected) at.produce(idempotent(5, 0, 1, 1)).getFirst())
+                                .rejected()
+                                .reason()
+                                .isRetriable())
                 .isTrue();
-        assertThat(at.append(idempotent(5, 0, 0, 1))).isInstanceOf(Appended.class);
-        assertThat(at.append(idempotent(5, 0, 1, 1))).isInstanceOf(Appended.class);
+        assertThat(at.produce(idempotent(5, 0, 0, 1)).getFirst()).isInstanceOf(Appended.class);
+        assertThat(at.produce(idempotent(5, 0, 1, 1)).getFirst()).isInstanceOf(Appended.class);
         at.log.close();
         assertThat(at.producerMemory.takenBytes()).isZero();
+    }
+
+    @Test
+    void aSmallBatchDoesNotOvertakeAnOversizedFirstOneInTheSameWrite() throws IOException {
+        at.config =
+                at.config.toBuilder().maxMessageBytes(idempotent(1, 0, 0, 60).remaining()).build();
+        at.open();
+
+        assertThat(at.produce(idempotent(1, 0, 0, 100), idempotent(1, 0, 100, 1)))
+                .extracting(each -> ((Rejected) each).rejected().reason())
+                .containsExactly(ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.LEADER_NOT_AVAILABLE);
+        assertThat(
+                        at.produce(
+                                idempotent(1, 0, 0, 50),
+                                idempotent(1, 0, 50, 50),
+                                idempotent(1, 0, 100, 1)))
+                .extracting(each -> ((Appended) each).firstOffset())
+                .containsExactly(0L, 50L, 100L);
     }
 
     @Test
