@@ -134,10 +134,17 @@ final class PeerProbe implements AutoCloseable {
 
     /** The highest rules level of another controller; 0 if it is down or does not report one. */
     int levelMax(int id) {
+        return reportedLevelMax(id).orElse(0);
+    }
+
+    /** Whether another controller has responded, and does not support the level. */
+    boolean predates(int id, int level) {
+        return reportedLevelMax(id).filter(max -> max < level).isPresent();
+    }
+
+    private Optional<Integer> reportedLevelMax(int id) {
         return query(id, Message.valueOf(RulesLevels.FEATURE))
-                .filter(level -> level.matches("\\d{1,4}"))
-                .map(Integer::parseInt)
-                .orElse(0);
+                .map(level -> level.matches("\\d{1,4}") ? Integer.parseInt(level) : 0);
     }
 
     private Optional<String> query(int id, Message query) {

@@ -3,6 +3,7 @@ package io.taffrail.controller.quorum;
 import io.taffrail.controller.quorum.PeerProbe.Empty;
 import io.taffrail.controller.quorum.PeerProbe.Established;
 import io.taffrail.controller.quorum.PeerProbe.PeerState;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,7 @@ final class QuorumJoin implements AutoCloseable {
     private final QuorumConfig config;
     private final RaftServer server;
     private final JoinMarker marker;
+    private final SecretRequirement secretRequirement;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -58,10 +60,15 @@ final class QuorumJoin implements AutoCloseable {
     /**
      * @param server started, without a log
      */
-    QuorumJoin(QuorumConfig config, RaftServer server, JoinMarker marker) {
+    QuorumJoin(
+            QuorumConfig config,
+            RaftServer server,
+            JoinMarker marker,
+            SecretRequirement secretRequirement) {
         this.config = config;
         this.server = server;
         this.marker = marker;
+        this.secretRequirement = secretRequirement;
         this.thread =
                 Thread.ofPlatform().daemon().name("controller-admission").unstarted(this::run);
     }
@@ -107,6 +114,11 @@ final class QuorumJoin implements AutoCloseable {
                         .toList();
         if (established.isEmpty()) {
             return begin(others);
+        }
+        for (Established other : established) {
+            if (probe.predates(other.id(), RulesLevels.QUORUM_SECRET)) {
+                secretRequirement.onEarlierRelease();
+            }
         }
         for (Established other : established) {
             if (other.isLeader() && other.isStable()) {

@@ -9,8 +9,10 @@ import java.util.EnumSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
@@ -45,13 +47,17 @@ final class QuorumTlsTransition implements GrpcServices.Customizer {
     /**
      * @param quiet the time without plaintext connections after which no more are expected
      */
-    QuorumTlsTransition(QuorumKeys keys, Duration quiet) throws IOException {
-        this.sslContext = GrpcUtil.buildSslContextForServer(RatisProperties.tls(keys));
+    QuorumTlsTransition(QuorumKeys keys, BooleanSupplier requiresSecret, Duration quiet)
+            throws IOException {
+        this.sslContext =
+                GrpcUtil.buildSslContextForServer(
+                        new GrpcTlsConfig(keys.own(), keys.trusted(requiresSecret), true));
         this.quiet = quiet;
     }
 
     /** The Ratis parameters, which supplement its properties, for a controller that is starting. */
-    static Parameters parameters(QuorumConfig config) throws IOException {
+    static Parameters parameters(QuorumConfig config, BooleanSupplier requiresSecret)
+            throws IOException {
         QuorumKeys keys = config.keys();
         Parameters parameters = RatisProperties.parameters(keys);
         if (keys == null) {
@@ -61,7 +67,7 @@ final class QuorumTlsTransition implements GrpcServices.Customizer {
         if (keys.isTransition()) {
             Files.writeString(marker, "");
         }
-        var transition = new QuorumTlsTransition(keys, QUIET);
+        var transition = new QuorumTlsTransition(keys, requiresSecret, QUIET);
         transition.isOver = !Files.exists(marker);
         if (!transition.isOver && !keys.isTransition()) {
             LOG.info(

@@ -64,6 +64,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private final Consumer<Throwable> onBroken;
     private final AppliedState state = new AppliedState();
     private final ClusterIdFile clusterId;
+    private final SecretRequirement secretRequirement;
     private final Set<Integer> seenVoters = ConcurrentHashMap.newKeySet();
     private final ClusterCheck clusterCheck;
     private final ClientId clientId = ClientId.randomId();
@@ -112,6 +113,8 @@ public final class RatisMetadataLog implements MetadataLog {
         this.clusterCheck =
                 new ClusterCheck(
                         config, clusterId::id, () -> RatisStatus.isOnlyVoter(server), onBroken);
+        this.secretRequirement = new SecretRequirement(config.directory());
+        state.listen(secretRequirement);
         state.listen(clusterId);
     }
 
@@ -175,6 +178,7 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     private void open(JoinMarker marker) throws IOException {
+        secretRequirement.load();
         var machine =
                 new RatisStateMachine(
                         state,
@@ -224,7 +228,7 @@ public final class RatisMetadataLog implements MetadataLog {
             }
         }
         if (mustBeAdmitted) {
-            var join = new QuorumJoin(config, raft, marker);
+            var join = new QuorumJoin(config, raft, marker, secretRequirement);
             admission = join;
             join.start();
         }
@@ -245,7 +249,7 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     private Parameters parameters() throws IOException {
-        Parameters parameters = QuorumTlsTransition.parameters(config);
+        Parameters parameters = QuorumTlsTransition.parameters(config, secretRequirement::applies);
         // A quorum of one loads none of gRPC's classes.
         return config.isAlone()
                 ? parameters

@@ -191,7 +191,7 @@ class NodeRulesTest {
     void aNodeThatDoesNotSupportTheClustersLevelIsRejected() {
         Given given = Given.cluster();
         var older = new RulesLevels((short) 1, (short) 1);
-        var newer = new RulesLevels((short) (FeatureRules.RULES_LEVEL_MAX + 1), (short) 9);
+        var newer = new RulesLevels((short) (FeatureRules.RULES_LEVEL_MAX + 1), Short.MAX_VALUE);
 
         for (RulesLevels levels : Arrays.asList(null, older, newer)) {
             var rejected = (Rejected) given.when(registration(levels));

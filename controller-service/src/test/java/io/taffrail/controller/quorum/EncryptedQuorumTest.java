@@ -3,7 +3,10 @@ package io.taffrail.controller.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.controller.command.CommandReply.Accepted;
+import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.NodeSecret;
 import io.taffrail.protocol.security.NodeSecurity;
@@ -52,6 +55,10 @@ class EncryptedQuorumTest {
     }
 
     private QuorumKeys keys(boolean isTransition) {
+        return keys(null, isTransition);
+    }
+
+    private QuorumKeys keys(NodeSecret secret, boolean isTransition) {
         var security =
                 new NodeSecurity(
                         Map.of(
@@ -61,7 +68,7 @@ class EncryptedQuorumTest {
                                 "PEM",
                                 "ssl.keystore.location",
                                 certificates.resolve("node.pem").toString()),
-                        new NodeTrust(null, null, isTransition),
+                        new NodeTrust(secret, null, isTransition),
                         Clock.system(),
                         () -> AccessImage.EMPTY);
         opened.add(security);
@@ -73,14 +80,7 @@ class EncryptedQuorumTest {
         try (var controllers = new ThreeControllers(directory, 1_000).startAll()) {
             controllers.foundWithABroker();
             for (boolean isTransition : new boolean[] {true, false}) {
-                controllers.encryptBy(keys(isTransition));
-                for (int id = 1; id <= 3; id++) {
-                    controllers.stop(id);
-                    controllers.start(id);
-                    String topic = "made-after-%s-%d".formatted(isTransition, id);
-                    controllers.createTopic(topic);
-                    controllers.awaitTopicOn(id, topic);
-                }
+                restartAll(controllers, keys(isTransition), "made-" + isTransition);
             }
             controllers.awaitEqualImages();
         }
@@ -92,15 +92,80 @@ class EncryptedQuorumTest {
             controllers.encryptBy(keys(false));
             controllers.startAll().foundWithABroker();
             for (boolean isTransition : new boolean[] {true, false}) {
-                controllers.encryptBy(isTransition ? keys(true) : null);
-                for (int id = 1; id <= 3; id++) {
-                    controllers.stop(id);
-                    controllers.start(id);
-                    String topic = "made-after-%s-%d".formatted(isTransition, id);
-                    controllers.createTopic(topic);
-                    controllers.awaitTopicOn(id, topic);
-                }
+                restartAll(controllers, isTransition ? keys(true) : null, "made-" + isTransition);
             }
+        }
+    }
+
+    /** Keys without a secret send what releases before level 9 send. */
+    @Test
+    void theSecretIsRequiredFromLevel9AndWhileTheLevelIsUnknown() throws Exception {
+        QuorumKeys proving = keys(NodeSecret.random(), false);
+        QuorumKeys earlier = keys(false);
+        try (var controllers = new ThreeControllers(directory, 1_000)) {
+            controllers.encryptBy(earlier);
+            controllers.startAll().foundWithABroker();
+            setLevel(controllers, 8);
+            assertThat(controllers.directory(1).resolve("secret-required")).doesNotExist();
+            restartAll(controllers, proving, "upgraded");
+            assertThat(responds(controllers, earlier)).isTrue();
+
+            setLevel(controllers, 9);
+            assertThat(responds(controllers, earlier)).isFalse();
+
+            for (int id = 1; id <= 3; id++) {
+                controllers.stop(id);
+            }
+            controllers.wipe(1);
+            controllers.start(1);
+            assertThat(responds(controllers, proving)).isTrue();
+            assertThat(responds(controllers, earlier)).isFalse();
+        }
+    }
+
+    @Test
+    @Tag("swarm")
+    void controllersCommunicateAfterEachRestartThatRotatesTheSecret() throws Exception {
+        NodeSecret old = NodeSecret.random();
+        NodeSecret next = NodeSecret.random();
+        try (var controllers = new ThreeControllers(directory, 1_000)) {
+            controllers.encryptBy(keys(old, false));
+            controllers.startAll().foundWithABroker();
+            setLevel(controllers, 9);
+
+            restartAll(controllers, keys(old, true), "begun");
+            restartAll(controllers, keys(next, true), "changed");
+            restartAll(controllers, keys(next, false), "ended");
+
+            assertThat(responds(controllers, keys(old, false))).isFalse();
+        }
+    }
+
+    private static void setLevel(ThreeControllers controllers, int level) throws Exception {
+        assertThat(
+                        ThreeControllers.ask(
+                                controllers.leader(),
+                                new UpdateFeature(RulesLevels.FEATURE, (short) level, true)))
+                .isInstanceOf(Accepted.class);
+        controllers.createTopic("level-" + level);
+        controllers.awaitEqualImages();
+    }
+
+    private static void restartAll(ThreeControllers controllers, QuorumKeys keys, String step)
+            throws Exception {
+        controllers.encryptBy(keys);
+        for (int id = 1; id <= 3; id++) {
+            controllers.stop(id);
+            controllers.start(id);
+            controllers.createTopic(step + id);
+            controllers.awaitTopicOn(id, step + id);
+        }
+    }
+
+    private static boolean responds(ThreeControllers controllers, QuorumKeys to)
+            throws IOException {
+        try (var probe = new PeerProbe(List.of(controllers.peer(1)), to)) {
+            return !(probe.probe(1) instanceof PeerProbe.Unavailable);
         }
     }
 
@@ -177,7 +242,7 @@ class EncryptedQuorumTest {
     @Test
     void plaintextIsDisabledOnceNoPeerUsesIt() throws IOException {
         Path marker = Files.createFile(directory.resolve("changes-over"));
-        var changeOver = new QuorumTlsTransition(keys(false), Duration.ofMillis(10));
+        var changeOver = new QuorumTlsTransition(keys(false), () -> true, Duration.ofMillis(10));
 
         changeOver.endWhenQuiet(marker);
 

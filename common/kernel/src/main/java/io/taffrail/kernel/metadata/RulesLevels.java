@@ -13,7 +13,7 @@ public record RulesLevels(short min, short max) {
     public static final String FEATURE = "taffrail.rules";
 
     /** What this build supports. docs/guides/upgrade.md lists what each level enables. */
-    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 8);
+    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 9);
 
     /** The level from which gateways coordinate groups. */
     public static final short COORDINATED_GROUPS = 3;
@@ -102,6 +102,9 @@ public record RulesLevels(short min, short max) {
 
     /** From this level on, topics can keep their records in object storage. */
     public static final short TIERED_STORAGE = 8;
+
+    /** From this level on, controllers with a node secret require it of each other. */
+    public static final short QUORUM_SECRET = 9;
 
     public boolean includes(short level) {
         return level >= min && level <= max;

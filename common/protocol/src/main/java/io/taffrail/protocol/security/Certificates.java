@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -42,6 +43,9 @@ public final class Certificates {
     private static final int DIGITAL_SIGNATURE = 0;
     private static final int KEY_ENCIPHERMENT = 2;
     private static final int SUBJECT_NAME = 1;
+
+    /** dNSName and iPAddress (RFC 5280, section 4.2.1.6). */
+    private static final Set<Object> HOST_NAME_TYPES = Set.of(2, 7);
 
     private Certificates() {}
 
@@ -279,7 +283,10 @@ public final class Certificates {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
             return names == null
                     ? List.of()
-                    : names.stream().map(name -> String.valueOf(name.get(SUBJECT_NAME))).toList();
+                    : names.stream()
+                            .filter(name -> HOST_NAME_TYPES.contains(name.getFirst()))
+                            .map(name -> String.valueOf(name.get(SUBJECT_NAME)))
+                            .toList();
         } catch (CertificateParsingException e) {
             return List.of();
         }

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
@@ -25,8 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A controller's key and trust managers for traffic between controllers. The transport library sets
  * up TLS itself and calls them for each connection, so it picks up reloaded files. Users may have
- * certificates from the same CA, so a controller's certificate must name a controller host. If it
- * is for servers only, the controller adds a {@link SecretProof}. Thread-safe.
+ * certificates from the same CA, so a controller's certificate must name a controller host. Other
+ * servers may have one for such a name too, so a controller with a node secret adds a {@link
+ * SecretProof}. Thread-safe.
  */
 public final class QuorumKeys {
 
@@ -98,7 +100,14 @@ public final class QuorumKeys {
     }
 
     public TrustManager trusted() {
-        return new OtherControllers();
+        return trusted(() -> true);
+    }
+
+    /**
+     * @param requiresSecret false while clients may run a release that does not prove the secret
+     */
+    public TrustManager trusted(BooleanSupplier requiresSecret) {
+        return new OtherControllers(requiresSecret);
     }
 
     private synchronized Opened open() {
@@ -164,10 +173,7 @@ public final class QuorumKeys {
         @Override
         public X509Certificate @Nullable [] getCertificateChain(String alias) {
             X509Certificate[] chain = super.getCertificateChain(entry(alias));
-            if (chain == null
-                    || secret == null
-                    || !alias.startsWith(CLIENT)
-                    || Certificates.isForClients(chain[0])) {
+            if (chain == null || secret == null || !alias.startsWith(CLIENT)) {
                 return chain;
             }
             try {
@@ -191,25 +197,12 @@ public final class QuorumKeys {
         void run(X509ExtendedTrustManager trusted) throws CertificateException;
     }
 
-    private void checkClient(X509Certificate[] presented, Check usual) throws CertificateException {
-        logged(
-                "the quorum connection from " + Certificates.name(presented[0]),
-                trusted -> {
-                    try {
-                        usual.run(trusted);
-                    } catch (CertificateException e) {
-                        if (!SecretProof.isIn(presented)) {
-                            throw e;
-                        }
-                        trusted.checkServerTrusted(
-                                SecretProof.verify(presented, secret),
-                                Certificates.ANY_KEY_EXCHANGE);
-                    }
-                    Collection<String> controllers = hosts.get();
-                    if (!namesAny(presented[0], controllers)) {
-                        throw new CertificateException(describeMismatch(presented[0], controllers));
-                    }
-                });
+    /** With the secret, a certificate for servers suffices. */
+    private static void checkProven(
+            X509Certificate[] presented, NodeSecret secret, X509ExtendedTrustManager trusted)
+            throws CertificateException {
+        trusted.checkServerTrusted(
+                SecretProof.verify(presented, secret), Certificates.ANY_KEY_EXCHANGE);
     }
 
     private void checkServer(X509Certificate[] presented, Check usual) throws CertificateException {
@@ -227,6 +220,38 @@ public final class QuorumKeys {
     }
 
     private final class OtherControllers extends X509ExtendedTrustManager {
+
+        private final BooleanSupplier requiresSecret;
+
+        OtherControllers(BooleanSupplier requiresSecret) {
+            this.requiresSecret = requiresSecret;
+        }
+
+        private void checkClient(X509Certificate[] presented, Check usual)
+                throws CertificateException {
+            logged(
+                    "the quorum connection from " + Certificates.name(presented[0]),
+                    trusted -> {
+                        // During a transition, the peers may have another secret or none.
+                        if (secret != null && !isTransition && requiresSecret.getAsBoolean()) {
+                            checkProven(presented, secret, trusted);
+                        } else {
+                            try {
+                                usual.run(trusted);
+                            } catch (CertificateException e) {
+                                if (secret == null || !SecretProof.isIn(presented)) {
+                                    throw e;
+                                }
+                                checkProven(presented, secret, trusted);
+                            }
+                        }
+                        Collection<String> controllers = hosts.get();
+                        if (!namesAny(presented[0], controllers)) {
+                            throw new CertificateException(
+                                    describeMismatch(presented[0], controllers));
+                        }
+                    });
+        }
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type)

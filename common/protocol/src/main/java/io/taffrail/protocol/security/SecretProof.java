@@ -8,13 +8,11 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.HexFormat;
 import javax.security.auth.x500.X500Principal;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Proves that a controller has the node secret, if its certificate lacks the usage clientAuth. The
- * proof is an HMAC of the certificate's public key, so it is useless without the private key. Ratis
- * authenticates only with TLS, so the proof is the subject of an unsigned certificate at the end of
- * the client's chain.
+ * Proves that a controller has the node secret. The proof is an HMAC of the certificate's public
+ * key, so it is useless without the private key. Ratis authenticates only with TLS, so the proof is
+ * the subject of an unsigned certificate at the end of the client's chain.
  */
 final class SecretProof {
 
@@ -51,12 +49,15 @@ final class SecretProof {
      *
      * @return the chain without it, which the caller must verify
      */
-    static X509Certificate[] verify(X509Certificate[] chain, @Nullable NodeSecret secret)
+    static X509Certificate[] verify(X509Certificate[] chain, NodeSecret secret)
             throws CertificateException {
-        if (secret == null
-                || !MessageDigest.isEqual(
-                        chain[chain.length - 1].getSubjectX500Principal().getEncoded(),
-                        subject(chain[0], secret).getEncoded())) {
+        if (!isIn(chain)) {
+            throw new CertificateException(
+                    "it has not proved the node secret: upgrade that controller, and set its taffrail.security.node-secret-file");
+        }
+        if (!MessageDigest.isEqual(
+                chain[chain.length - 1].getSubjectX500Principal().getEncoded(),
+                subject(chain[0], secret).getEncoded())) {
             throw new CertificateException(
                     "the node secrets differ: set taffrail.security.node-secret-file to the same secret on all controllers");
         }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which clients a controller accepts as another controller. */
 @Tag("system")
@@ -44,7 +46,7 @@ class QuorumKeysTest {
         X509Certificate[] proven = asClient(keys(other, secret, HOSTS));
         check(proven);
 
-        assertRejected(Arrays.copyOf(proven, proven.length - 1), "key usage");
+        assertRejected(Arrays.copyOf(proven, proven.length - 1), "has not proved the node secret");
         assertRejected(
                 asClient(keys(other, NodeSecret.random(), HOSTS)), "the node secrets differ");
         assertThatThrownBy(() -> keys(other, null, HOSTS))
@@ -80,19 +82,46 @@ class QuorumKeysTest {
         assertRejected(asClient(keys(foreign, secret, HOSTS)), "PKIX");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "extendedKeyUsage=serverAuth,clientAuth subjectAltName=DNS:*.example.org",
+                "extendedKeyUsage=serverAuth,clientAuth subjectAltName=DNS:c2.example.org",
+                "subjectAltName=DNS:*.example.org"
+            })
+    void aCertificateForClientsNeedsTheNodeSecretToo(String extensions)
+            throws CertificateException {
+        Path other = authority.issued("other", Authority.SEC1, extensions);
+
+        check(asClient(keys(other, secret, HOSTS)));
+        assertRejected(asClient(keys(other, null, HOSTS)), "has not proved the node secret");
+        assertRejected(
+                asClient(keys(other, NodeSecret.random(), HOSTS)), "the node secrets differ");
+    }
+
+    @Test
+    void anEmailNameIsNoHost() {
+        Path user = authority.issued("user", Authority.SEC1, "subjectAltName=email:c1.example.org");
+
+        assertRejected(
+                asClient(keys(user, secret, List.of())), "matches none of the controller hosts");
+    }
+
     /** Earlier releases use only the JDK's check. */
     @Test
-    void certificatesThatWorkedWithoutAProofStillDo() throws CertificateException {
+    void earlierReleasesAndThisOneAcceptEachOtherBelowLevel9() throws CertificateException {
         Path both =
                 authority.issued(
                         "both",
                         Authority.SEC1,
                         "extendedKeyUsage=serverAuth,clientAuth subjectAltName=DNS:c2.example.org");
-        X509Certificate[] plain = asClient(keys(both, secret, HOSTS));
+        X509Certificate[] plain = asClient(keys(both, null, HOSTS));
         assertThat(plain)
                 .extracting(Certificates::name)
                 .containsExactly("CN=both", "CN=intermediate");
-        check(plain);
+        ((X509TrustManager) controller.trusted(() -> false)).checkClientTrusted(plain, "EC");
+        Certificates.trust(controller.keys().stores().trusted())
+                .checkClientTrusted(asClient(keys(both, secret, HOSTS)), "EC");
 
         var withoutTrustStore =
                 Map.of("ssl.keystore.type", "PEM", "ssl.keystore.location", own.toString());
