@@ -362,14 +362,14 @@ final class Queue {
         }
         Consumer<@Nullable Rejection> confirm =
                 error -> {
-                    if (error == null) {
+                    var result = new QueueFetch.Result(key, error == null ? delivery : null, error);
+                    if (fetch.add(result) && error == null) {
                         queues.countDelivered(delivery.acquired().records());
                         partition.traffic().onFetched(false, false, delivery.sizeBytes());
                     } else {
                         returnUndelivered(options.holder(), delivery);
                     }
-                    fetch.confirm(
-                            new QueueFetch.Result(key, error == null ? delivery : null, error));
+                    fetch.confirm();
                 };
         if (!writes.hasLease()) {
             writes.onChange();

@@ -19,10 +19,10 @@ public final class QueueFetch {
     public record Result(
             QueueKey key, @Nullable QueueDelivery delivery, @Nullable Rejection error) {}
 
-    final AcquireOptions options;
+    public final AcquireOptions options;
 
     /** Whether it comes from a group member, and so counts when locks are divided. */
-    final boolean isFromMember;
+    public final boolean isFromMember;
 
     private final Queues queues;
     private final CompletableFuture<List<Result>> done = new CompletableFuture<>();
@@ -35,6 +35,7 @@ public final class QueueFetch {
     private boolean hasLastAttempt;
     private boolean isExpired;
     private boolean isClosed;
+    private boolean isAbandoned;
 
     /**
      * @param options with 0 records, the fetch only waits until records are available
@@ -65,6 +66,7 @@ public final class QueueFetch {
                                 fail(key, error);
                                 visited.run();
                             },
+                            done::isDone,
                             () -> visit(keys));
             if (isSubmitted) {
                 return;
@@ -73,9 +75,17 @@ public final class QueueFetch {
         update(() -> hasVisitedAll = true);
     }
 
-    /** Stops waiting for new records. The result still covers every partition. */
+    /**
+     * Stops waiting for new records. A gateway's fetch still waits for every partition, because its
+     * empty result means that the queue has none.
+     */
     public void expire() {
         update(() -> isExpired = true);
+    }
+
+    /** Completes without the deliveries that still wait for a write. */
+    public void abandon() {
+        update(() -> isAbandoned = true);
     }
 
     /** The remaining demand, or null if the fetch needs no more records. */
@@ -98,7 +108,7 @@ public final class QueueFetch {
     }
 
     /**
-     * Reserves room for a delivery; {@link #confirm} must be called afterwards.
+     * Reserves room for a delivery; {@link #add} and {@link #confirm} must be called afterwards.
      *
      * @param basis the result of {@link #remaining} before the records were acquired
      */
@@ -114,11 +124,13 @@ public final class QueueFetch {
         return true;
     }
 
-    void confirm(Result result) {
-        update(() -> {
-            unconfirmed--;
-            results.add(result);
-        });
+    /** Returns false if the result is too late for the response. */
+    synchronized boolean add(Result result) {
+        return !isAbandoned && results.add(result);
+    }
+
+    void confirm() {
+        update(() -> unconfirmed--);
     }
 
     void fail(QueueKey key, Rejection error) {
@@ -129,11 +141,11 @@ public final class QueueFetch {
         List<Result> finished = null;
         synchronized (this) {
             change.run();
-            isClosed |=
-                    hasVisitedAll
-                            && (records > 0
-                                    || (pendingVisits == 0 && (isExpired || !results.isEmpty())));
-            if (isClosed && unconfirmed == 0) {
+            boolean isOver =
+                    (isExpired && isFromMember)
+                            || (pendingVisits == 0 && (isExpired || !results.isEmpty()));
+            isClosed |= isAbandoned || (hasVisitedAll && (records > 0 || isOver));
+            if (isAbandoned || (isClosed && unconfirmed == 0)) {
                 finished = List.copyOf(results);
             }
         }

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,8 @@ final class QueueStateLoad {
     private static final long TIMEOUT_MS = 4_000;
     private static final byte[] NOTHING = {};
 
-    private record Waiting(Consumer<Queue> task, Consumer<Rejection> failed) {}
+    private record Waiting(
+            Consumer<Queue> task, Consumer<Rejection> failed, BooleanSupplier hasEnded) {}
 
     private final Queues queues;
     private final QueueKey key;
@@ -50,14 +52,20 @@ final class QueueStateLoad {
                 partition.open().whenComplete((_, _) -> partition.loop().execute(this::attempt));
     }
 
-    void add(Creation wanted, Consumer<Queue> task, Consumer<Rejection> failed) {
+    void add(
+            Creation wanted,
+            Consumer<Queue> task,
+            Consumer<Rejection> failed,
+            BooleanSupplier hasEnded) {
         creation = creation == Creation.NONE ? wanted : creation;
         // A gateway holds memory while it waits. Kafka's consumer would retry without a backoff.
         if (failure != null && wanted != Creation.LATEST) {
             isWanted = true;
             failed.accept(failure);
         } else {
-            waiting.add(new Waiting(task, failed));
+            // A member with a short wait sends many fetches during one load.
+            waiting.removeIf(each -> each.hasEnded.getAsBoolean());
+            waiting.add(new Waiting(task, failed, hasEnded));
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +111,7 @@ public final class Queues {
             Creation creation,
             Consumer<Queue> task,
             Consumer<Rejection> failed,
+            BooleanSupplier hasEnded,
             Runnable afterwards) {
         Partition partition = partitions.find(key.topicId(), key.partition());
         if (partition == null) {
@@ -128,7 +130,7 @@ public final class Queues {
                         queue.run(task, failed);
                     } else {
                         loads.computeIfAbsent(key, _ -> new QueueStateLoad(this, key, partition))
-                                .add(creation, task, failed);
+                                .add(creation, task, failed, hasEnded);
                     }
                     afterwards.run();
                 });
@@ -152,6 +154,7 @@ public final class Queues {
                     }
                 },
                 error -> done.complete(QueueResult.failed(error)),
+                done::isDone,
                 () -> {});
         return done;
     }

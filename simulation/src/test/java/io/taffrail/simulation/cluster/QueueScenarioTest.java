@@ -80,6 +80,41 @@ class QueueScenarioTest {
     }
 
     @Test
+    void aMembersFetchEndsWithItsWaitWhileTheQueueLoads() {
+        world.controllers().changeLeader(60_000);
+        QueueFetch member = memberFetch();
+        var done = member.begin(List.of(key));
+        var ofGateway = fetch();
+        pass(500 * MS);
+        assertThat(done).isNotDone();
+
+        member.expire();
+
+        assertThat(done).isCompletedWithValue(List.of());
+        assertThat(ofGateway).isNotDone();
+    }
+
+    @Test
+    void anAbandonedFetchReturnsTheRecordsWhoseLocksWereNotStoredYet() {
+        create(QueueStateTopic.NAME);
+        await(send(Action.CREATE, -1, -1));
+        pass(1_000 * MS);
+        QueueFetch member = memberFetch();
+        var done = member.begin(List.of(key));
+        assertThat(await(send(Action.DESCRIBE, -1, -1), 1_000).counts().inFlight()).isOne();
+
+        member.abandon();
+
+        assertThat(done).isCompletedWithValue(List.of());
+        pass(1_000 * MS);
+        assertThat(await(fetch())).containsExactly(0L);
+    }
+
+    private QueueFetch memberFetch() {
+        return new QueueFetch(leader, new AcquireOptions("member", 1, true, 1, -1), true);
+    }
+
+    @Test
     void aChangeOfTheOrderingAppliesAlthoughWritesNeverPause() {
         create(QueueStateTopic.NAME);
         await(send(Action.CREATE, -1, -1));
@@ -188,8 +223,12 @@ class QueueScenarioTest {
     }
 
     private <T> T await(CompletableFuture<T> result) {
+        return await(result, MS);
+    }
+
+    private <T> T await(CompletableFuture<T> result, long stepNs) {
         for (int i = 0; i < 10_000 && !result.isDone(); i++) {
-            pass(MS);
+            pass(stepNs);
         }
         assertThat(result).isDone();
         return result.join();

@@ -28,9 +28,15 @@ final class ShareAcknowledgements {
     private static final List<Type> BY_CODE =
             List.of(Type.GAP, Type.ACCEPT, Type.RELEASE, Type.REJECT, Type.RENEW);
 
+    private static final QueueResult UNKNOWN =
+            QueueResult.failed(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "the state of the share group was not stored in time, so the outcome is unknown");
+
     private final boolean mayRenew;
     private final Map<QueueKey, List<Acknowledgement>> byPartition = new LinkedHashMap<>();
     private final Map<QueueKey, Rejection> invalid = new HashMap<>();
+    private final Map<QueueKey, QueueResult> results = new ConcurrentHashMap<>();
 
     ShareAcknowledgements(boolean mayRenew) {
         this.mayRenew = mayRenew;
@@ -93,7 +99,6 @@ final class ShareAcknowledgements {
     /** Completes when all are replicated or have failed. */
     CompletableFuture<Map<QueueKey, QueueResult>> apply(
             Exchange exchange, Queues queues, String holder) {
-        Map<QueueKey, QueueResult> results = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> running = new ArrayList<>();
         byPartition.forEach((key, all) -> {
             Rejection error =
@@ -101,6 +106,7 @@ final class ShareAcknowledgements {
             if (error != null) {
                 results.put(key, QueueResult.failed(error));
             } else {
+                results.put(key, UNKNOWN);
                 running.add(
                         queues.acknowledge(key, holder, all)
                                 .thenAccept(result -> results.put(key, result)));
@@ -108,6 +114,13 @@ final class ShareAcknowledgements {
         });
         return CompletableFuture.allOf(running.toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> results);
+    }
+
+    /**
+     * The results of {@link #apply} so far, with a timeout for those that are not replicated yet.
+     */
+    Map<QueueKey, QueueResult> resultsSoFar() {
+        return Map.copyOf(results);
     }
 
     static short code(Rejection error) {

@@ -50,6 +50,12 @@ final class ShareFetchHandler implements ApiHandler {
     private static final int WAIT_MS_MAX = 60_000;
 
     /**
+     * The time after a member's wait for storing its acknowledgements and locks. franz-go stops
+     * fetching from a broker that takes 5 seconds.
+     */
+    private static final int STORE_MS_MAX = 4_000;
+
+    /**
      * In record_limit mode, a consumer fetches from one broker at a time, so a broker without
      * records must not block it.
      */
@@ -131,10 +137,20 @@ final class ShareFetchHandler implements ApiHandler {
             sessions.close(member);
         }
         AcquireOptions options = options(exchange, request, QueueCommand.GROUP_DEFAULT, null);
+        var fetch = new QueueFetch(queues, options, true);
         var fetched =
                 !isClosing && !request.isRenewAck() && request.maxRecords() > 0
-                        ? fetch(exchange, keys, options, request.maxWaitMs(), true)
+                        ? run(exchange, fetch, keys, request.maxWaitMs())
                         : CompletableFuture.completedFuture(List.<QueueFetch.Result>of());
+        var deadline =
+                exchange.executor()
+                        .schedule(
+                                Math.clamp(request.maxWaitMs(), 0, WAIT_MS_MAX) + STORE_MS_MAX,
+                                () -> {
+                                    fetch.abandon();
+                                    acknowledged.complete(acknowledgements.resultsSoFar());
+                                });
+        var _ = fetched.runAfterBoth(acknowledged, deadline::cancel);
         var _ =
                 fetched.thenAcceptBothAsync(
                         acknowledged,
@@ -167,12 +183,11 @@ final class ShareFetchHandler implements ApiHandler {
                 session == null ? null : sessions.enter(request.groupId(), session, exchange);
         AcquireOptions options = options(exchange, request, gatewayFetch.lockMs(), worker);
         var fetched =
-                fetch(
+                run(
                         exchange,
+                        new QueueFetch(queues, options, false),
                         new ArrayList<>(requestedKeys),
-                        options,
-                        request.maxWaitMs(),
-                        false);
+                        request.maxWaitMs());
         var _ =
                 fetched.thenAcceptAsync(
                         results ->
@@ -254,12 +269,8 @@ final class ShareFetchHandler implements ApiHandler {
                 .toList();
     }
 
-    private CompletableFuture<List<QueueFetch.Result>> fetch(
-            Exchange exchange,
-            List<QueueKey> keys,
-            AcquireOptions options,
-            int maxWaitMs,
-            boolean isFromMember) {
+    private CompletableFuture<List<QueueFetch.Result>> run(
+            Exchange exchange, QueueFetch fetch, List<QueueKey> keys, int maxWaitMs) {
         List<QueueFetch.Result> denied = new ArrayList<>();
         keys.removeIf(key -> {
             Rejection denial = ShareAcknowledgements.denial(exchange, queues, key);
@@ -268,11 +279,10 @@ final class ShareFetchHandler implements ApiHandler {
         // Start at a random partition: with a shared counter, a queue could always start at the
         // same one.
         Collections.rotate(keys, ThreadLocalRandom.current().nextInt());
-        var fetch = new QueueFetch(queues, options, isFromMember);
         int waitMs =
                 Math.min(
                         maxWaitMs,
-                        isFromMember && options.isStrict() && hasOtherLeaders(keys)
+                        fetch.isFromMember && fetch.options.isStrict() && hasOtherLeaders(keys)
                                 ? ROTATING_WAIT_MS_MAX
                                 : WAIT_MS_MAX);
         var done = fetch.begin(keys);
