@@ -22,10 +22,12 @@ import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.access.ClientQuotas;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.server.ApiRouter;
+import io.taffrail.protocol.server.Exchange;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +62,9 @@ public interface BrokerEnvironment {
         default long heldRequestBytes() {
             return 0;
         }
+
+        /** Closes the connections with an unfinished request that the predicate selects. */
+        default void closeWaiting(Predicate<Exchange> isStuck) {}
 
         /** Also closes the accepted connections. */
         @Override

@@ -10,12 +10,14 @@ import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.server.AdditionalListener;
 import io.taffrail.protocol.server.ApiRouter;
+import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.ServerConfig;
 import io.taffrail.protocol.server.WireServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -72,6 +74,11 @@ final class BrokerListeners implements KafkaListeners {
     @Override
     public long heldRequestBytes() {
         return server.heldRequestBytes();
+    }
+
+    @Override
+    public void closeWaiting(Predicate<Exchange> isStuck) {
+        server.closeWaiting(isStuck);
     }
 
     @Override

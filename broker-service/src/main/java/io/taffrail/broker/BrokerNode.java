@@ -275,6 +275,7 @@ public final class BrokerNode implements AutoCloseable {
                                 pauseDetector,
                                 contacts,
                                 hungDisks,
+                                () -> releaseClients(handlers),
                                 following,
                                 opened,
                                 () -> settings,
@@ -303,6 +304,22 @@ public final class BrokerNode implements AutoCloseable {
         listeners = environment.listen(router, quotas, access);
         endpoints = listeners.endpoints();
         listener.openedAt(endpoints);
+    }
+
+    /**
+     * A hung disk blocks the loops that would reject the waiting requests. Once other replicas
+     * lead, a closed connection sends the clients there.
+     */
+    private void releaseClients(List<ApiHandler> handlers) {
+        NodeImage self = link.image().node(nodeId());
+        KafkaListeners open = listeners;
+        if (open != null && self != null && self.fenced()) {
+            long beforeNs = clock.nanoTime() - DiskProbe.HUNG_MS * 1_000_000;
+            open.closeWaiting(request ->
+                    request.receivedNs() - beforeNs < 0
+                            && handlers.stream()
+                                    .anyMatch(each -> each.range().key() == request.api().key()));
+        }
     }
 
     private List<ApiHandler> guarded(

@@ -39,6 +39,7 @@ final class PeriodicTasks {
     private final PauseDetector pauseDetector;
     private final LastContacts contacts;
     private final HungDisks hungDisks;
+    private final Runnable whileHung;
     private final List<Loop> partitionLoops;
     private final Partitions partitions;
     private final LogDirStore logs;
@@ -78,6 +79,7 @@ final class PeriodicTasks {
             PauseDetector pauseDetector,
             LastContacts contacts,
             HungDisks hungDisks,
+            Runnable whileHung,
             Partitions partitions,
             LogDirStore logs,
             Supplier<Settings> settings,
@@ -89,6 +91,7 @@ final class PeriodicTasks {
         this.pauseDetector = pauseDetector;
         this.contacts = contacts;
         this.hungDisks = hungDisks;
+        this.whileHung = whileHung;
         this.partitionLoops = loops.partitions();
         this.partitions = partitions;
         this.logs = logs;
@@ -149,6 +152,9 @@ final class PeriodicTasks {
 
     private void checkDisks() {
         hungDisks.tick(link.image(), logs.onlineDirectories(), settings.get().replicaLagMaxMs());
+        if (hungDisks.isHung()) {
+            whileHung.run();
+        }
         loop.schedule(DiskProbe.TICK_MS, this::checkDisks);
     }
 

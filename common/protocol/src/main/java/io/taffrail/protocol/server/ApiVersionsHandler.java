@@ -3,6 +3,7 @@ package io.taffrail.protocol.server;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.RulesLevels;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -95,13 +96,14 @@ public final class ApiVersionsHandler implements ApiHandler {
         }
         NodeImage own = image.node(nodeId);
         NodeImage expected = image.node(request.nodeId());
-        // A broker and a gateway in one process share their listeners.
+        // A broker and a gateway in one process share their Kafka listeners. Clients get the
+        // gateway's id while the broker is fenced.
         boolean isThisProcess =
                 request.nodeId() == nodeId
                         || (own != null
                                 && expected != null
                                 && own.role() != expected.role()
-                                && own.endpoints().equals(expected.endpoints()));
+                                && !Collections.disjoint(own.endpoints(), expected.endpoints()));
         return !isThisProcess || !request.clusterId().equals(image.clusterId());
     }
 
@@ -128,8 +130,10 @@ public final class ApiVersionsHandler implements ApiHandler {
                 || (request.clusterId() == null) != (request.nodeId() == -1)) {
             response = new ApiVersionsResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
         } else if (isMisrouted.test(request)) {
-            response =
-                    new ApiVersionsResponseData().setErrorCode(Errors.REBOOTSTRAP_REQUIRED.code());
+            // The Java client 4.4 would wait forever on an open connection to a coordinator.
+            exchange.respondLast(
+                    new ApiVersionsResponseData().setErrorCode(Errors.REBOOTSTRAP_REQUIRED.code()));
+            return;
         } else {
             addFeatures(response, exchange.version());
         }

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
@@ -192,6 +193,21 @@ public final class WireServer implements AutoCloseable {
         } catch (RuntimeException e) {
             close();
             throw e;
+        }
+    }
+
+    /** Closes the connections with an unfinished request that the predicate selects. Any thread. */
+    public void closeWaiting(Predicate<Exchange> isStuck) {
+        for (Channel channel : connections) {
+            Connection each = channel.pipeline().get(Connection.class);
+            if (each != null) {
+                each.onLoop(() -> {
+                    if (each.inFlight().stream()
+                            .anyMatch(request -> !request.isDone() && isStuck.test(request))) {
+                        each.close();
+                    }
+                });
+            }
         }
     }
 

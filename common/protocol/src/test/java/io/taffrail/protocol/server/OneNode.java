@@ -53,7 +53,7 @@ final class OneNode {
         };
     }
 
-    private static MetadataResponseData metadata(IntSupplier port) {
+    static MetadataResponseData metadata(IntSupplier port) {
         var response = new MetadataResponseData().setClusterId("one").setControllerId(ID);
         response.brokers()
                 .add(

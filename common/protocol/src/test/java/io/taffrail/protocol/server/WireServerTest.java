@@ -97,6 +97,22 @@ class WireServerTest {
     }
 
     @Test
+    void onlyConnectionsWithAStuckRequestAreClosed() throws IOException {
+        try (var stuck = new Client(server.port());
+                var other = new Client(server.port())) {
+            stuck.send(produce(1));
+            other.send(produce(2));
+            await().until(() -> held.exchanges.size() == 2);
+
+            server.closeWaiting(request -> request.correlationId() == 1);
+
+            assertThatThrownBy(stuck::receive).isInstanceOf(EOFException.class);
+            held.respondAll();
+            assertThat(other.receive().getInt()).isEqualTo(2);
+        }
+    }
+
+    @Test
     void aRequestKnowsItsListener() throws IOException {
         int hostPort = server.listen("HOST", "127.0.0.1", 0);
         try (var near = new Client(server.port());
