@@ -13,7 +13,8 @@ class Server {
       this.sockets.push(socket);
       return socket;
     },
-    nowMs: () => this.nowMs,
+    nowMs: () => this.nowMs - 1_000,
+    wallMs: () => this.nowMs,
     later: (ms: number, run: () => void) => {
       const timer = { atMs: this.nowMs + ms, run, isCancelled: false };
       this.timers.push(timer);

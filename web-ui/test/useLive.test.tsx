@@ -39,7 +39,7 @@ function Shown({ name }: { name: string }) {
 
 function page(socket: FakeSocket, later: (ms: number, run: () => void) => () => void = () => () => undefined) {
   const cache = new QueryClient({ defaultOptions: { queries: { retry: false } } });
-  const connection = new LiveConnection({ open: () => socket, nowMs: () => 0, later });
+  const connection = new LiveConnection({ open: () => socket, nowMs: () => 0, wallMs: () => 0, later });
   const feeds = new Feeds(connection, cache);
   connection.start();
   const box = document.createElement("div");

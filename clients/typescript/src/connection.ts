@@ -97,7 +97,7 @@ export class Connection {
         frame.status === 401 ? errorOf(401, frame.detail, frame.error_code) : new ConnectionError(frame.detail),
       );
     }
-    if (frame.type === "subscribed") this.subscribedAtMs = Date.now();
+    if (frame.type === "subscribed") this.subscribedAtMs = performance.now();
     if (frame.type === "records") (frame.records as TopicRecord[]).forEach(noteBytes);
     if (this.intercept?.(frame)) return;
     if (frame.type === "error")

@@ -15,6 +15,8 @@ export class Credentials {
   readonly #timeoutMs: number;
   #token: string | undefined;
   #renewAtMs = 0;
+  /** The monotonic clock stops while a device sleeps, and the token still expires. */
+  #renewAtWallMs = 0;
   #pending: Promise<string> | undefined;
 
   constructor(source: TokenSource | undefined, timeoutMs: number) {
@@ -27,11 +29,15 @@ export class Credentials {
   }
 
   get renewInMs(): number {
-    return Math.max(RENEWAL_MS_MIN, this.#renewAtMs - Date.now());
+    return Math.max(RENEWAL_MS_MIN, this.#leftMs);
+  }
+
+  get #leftMs(): number {
+    return Math.min(this.#renewAtMs - performance.now(), this.#renewAtWallMs - Date.now());
   }
 
   async token(): Promise<string | undefined> {
-    if (this.#source === undefined || Date.now() < this.#renewAtMs) return this.#token;
+    if (this.#source === undefined || this.#leftMs > 0) return this.#token;
     return (this.#pending ??= this.#request().finally(() => (this.#pending = undefined)));
   }
 
@@ -59,7 +65,9 @@ export class Credentials {
         "the token is malformed: pass a token, an API key or the response of POST /tokens",
       );
     }
-    this.#renewAtMs = Date.now() + Math.max(RENEWAL_MS_MIN, lifetimeMs(token) * RENEWAL_SHARE);
+    const usedMs = Math.max(RENEWAL_MS_MIN, lifetimeMs(token) * RENEWAL_SHARE);
+    this.#renewAtMs = performance.now() + usedMs;
+    this.#renewAtWallMs = Date.now() + usedMs;
     return (this.#token = token.trim());
   }
 }

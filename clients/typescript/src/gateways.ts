@@ -55,7 +55,7 @@ export class Gateways {
     path: string,
     body: string,
     headers: Record<string, string> = {},
-    deadlineMs = Date.now() + this.timeoutMs,
+    deadlineMs = performance.now() + this.timeoutMs,
     waitsForQuota = true,
   ): Promise<T> {
     let outcomeUnknown = false;
@@ -79,9 +79,9 @@ export class Gateways {
             ? this.credentials.canRenew && !wasRejected
             : error.retryable && (outcomeUnknown || waitsForQuota);
         wasRejected = error.status === 401;
-        if (!canRetry || Date.now() >= deadlineMs) throw error;
+        if (!canRetry || performance.now() >= deadlineMs) throw error;
         this.onRetry?.(error);
-        await sleep(Math.min(delayMs, deadlineMs - Date.now()));
+        await sleep(Math.min(delayMs, deadlineMs - performance.now()));
       }
     }
   }

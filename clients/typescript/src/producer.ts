@@ -46,7 +46,7 @@ export class Producer {
         lines: records.map(line).join(""),
         count: records.length,
         key,
-        deadlineMs: Date.now() + this.#gateways.timeoutMs,
+        deadlineMs: performance.now() + this.#gateways.timeoutMs,
         resolve,
         reject,
       };

@@ -18,7 +18,7 @@ export async function* connections(
 ): AsyncGenerator<Connection, void> {
   let hasSubscribed = false;
   let wasRejected = false;
-  let deadlineMs = Date.now() + gateways.timeoutMs;
+  let deadlineMs = performance.now() + gateways.timeoutMs;
   for (let failures = 0; !signal?.aborted; failures++) {
     const url = gateways.url;
     let connection: Connection | undefined;
@@ -41,16 +41,16 @@ export async function* connections(
     error ??= connection?.error ?? new ConnectionError(`the connection to ${url} was closed`);
 
     const subscribedAtMs = connection?.subscribedAtMs;
-    const wasStable = subscribedAtMs !== undefined && (!hasSubscribed || Date.now() - subscribedAtMs > STABLE_MS);
+    const wasStable = subscribedAtMs !== undefined && (!hasSubscribed || performance.now() - subscribedAtMs > STABLE_MS);
     if (wasStable) failures = 0;
     if (subscribedAtMs) {
       hasSubscribed = true;
       wasRejected = false;
     }
     // From the first subscription on, the deadline only limits how long the topic may be missing.
-    if (wasStable || (hasSubscribed && error.status !== 404)) deadlineMs = Date.now() + gateways.timeoutMs;
+    if (wasStable || (hasSubscribed && error.status !== 404)) deadlineMs = performance.now() + gateways.timeoutMs;
     gateways.failed(url, connection?.token, error);
-    const isInTime = Date.now() < deadlineMs;
+    const isInTime = performance.now() < deadlineMs;
     let canRetry = error.retryable && (hasSubscribed || isInTime);
     // A deleted topic may be recreated, and a rejected token may have expired.
     if (error.status === 404) canRetry = hasSubscribed && isInTime;

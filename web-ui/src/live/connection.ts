@@ -31,7 +31,9 @@ export interface SocketLike {
 
 export interface Surroundings {
   open(): SocketLike;
+  /** A monotonic time. */
   nowMs(): number;
+  wallMs(): number;
   later(ms: number, run: () => void): () => void;
 }
 
@@ -91,6 +93,7 @@ export class LiveConnection {
   private dueMs = 0;
   /** When the deadline is next checked. */
   private lookMs = 0;
+  private lastFrameMs = 0;
 
   constructor(private readonly surroundings: Surroundings) {}
 
@@ -106,7 +109,7 @@ export class LiveConnection {
     if (this.isOpen) return;
     const wasLost = this.current.isLost;
     this.expectWithin(untilNextMs + REOPENED_MS_MAX);
-    this.become(this.current.state, this.surroundings.nowMs());
+    this.become(this.current.state, this.surroundings.wallMs());
     if (wasLost) this.retryNow();
   }
 
@@ -195,7 +198,7 @@ export class LiveConnection {
     this.cancelWatch?.();
     this.cancelWatch = this.surroundings.later(SILENCE_MS_MAX, () => {
       if (socket !== this.socket) return;
-      const lastMs = Math.max(beganMs, this.current.heardMs ?? 0);
+      const lastMs = Math.max(beganMs, this.lastFrameMs);
       const isSilent = this.surroundings.nowMs() - lastMs >= SILENCE_MS_MAX;
       if (isSilent) {
         socket.close();
@@ -253,8 +256,9 @@ export class LiveConnection {
   }
 
   private heard(state: LinkState): void {
+    this.lastFrameMs = this.surroundings.nowMs();
     this.expectWithin(this.silenceMsMax);
-    this.become(state, this.surroundings.nowMs());
+    this.become(state, this.surroundings.wallMs());
   }
 
   private become(state: LinkState, heardMs: number | null): void {

@@ -151,7 +151,8 @@ function appended(channel: Channel, held: unknown, data: unknown): unknown {
 export function browser(): Surroundings {
   return {
     open: () => openSocket("/ui/v1/live") as never,
-    nowMs: () => Date.now(),
+    nowMs: () => performance.now(),
+    wallMs: () => Date.now(),
     later: (ms, run) => {
       const timer = setTimeout(run, ms);
       return () => clearTimeout(timer);

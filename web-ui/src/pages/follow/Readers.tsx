@@ -13,7 +13,7 @@ const GROUPS_MAX = 6;
 /** Whether each group that reads the topic has committed past the record. */
 export function Readers({ topic, partition, offset }: { topic: TopicDetail; partition: number; offset: string }) {
   const names = Object.keys(topic.groups);
-  const [followedMs] = useState(() => Date.now());
+  const [followedMs] = useState(() => performance.now());
   if (names.length === 0 && topic.groupsComplete === false) return <GroupsNotMeasured />;
   if (names.length === 0)
     return (
@@ -63,7 +63,7 @@ function Reader({
   const isPast = here?.committed != null && compareLong(here.committed, offset) > 0;
   const [seenMs, setSeenMs] = useState<number | null>(null);
   useEffect(() => {
-    if (isPast) setSeenMs((before) => before ?? Date.now());
+    if (isPast) setSeenMs((before) => before ?? performance.now());
   }, [isPast]);
   return (
     <li>

@@ -55,7 +55,7 @@ export function Tail({ list }: { list: ListProps }) {
         state: (next, detail) => setState(detail === undefined ? { state: next } : { state: next, detail }),
       },
     );
-    const timer = setInterval(() => setView(held.view(Date.now())), DRAW_MS);
+    const timer = setInterval(() => setView(held.view(performance.now())), DRAW_MS);
     return () => {
       clearInterval(timer);
       end();

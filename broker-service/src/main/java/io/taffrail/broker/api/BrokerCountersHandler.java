@@ -119,7 +119,7 @@ final class BrokerCountersHandler implements ApiHandler {
         stamp = ((stamp * 31 + records) * 31 + bytesIn) * 31 + bytesOut;
         stamp = stamp == BrokerCounters.NO_STAMP ? 1 : stamp;
         return new BrokerCounters(
-                clock.nanoTime() / 1_000_000,
+                clock.stopwatchMs(),
                 stamp,
                 records,
                 bytesIn,

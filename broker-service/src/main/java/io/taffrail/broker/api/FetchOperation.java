@@ -91,7 +91,7 @@ final class FetchOperation {
     }
 
     private static FetchSession temporarySession(Map<Key, FetchPartition> requested, Clock clock) {
-        var session = new FetchSession(FetchSessions.NO_SESSION, false, clock.nowMs());
+        var session = new FetchSession(FetchSessions.NO_SESSION, false, clock.stopwatchMs());
         session.update(requested, List.of());
         return session;
     }

@@ -83,7 +83,7 @@ final class FetchSessions {
         }
         long grownBytes;
         synchronized (session) {
-            session.advance(clock.nowMs());
+            session.advance(clock.stopwatchMs());
             grownBytes = update(session, requested, forgotten);
         }
         if (grownBytes > 0 && !makeRoom(0, 0, isFollower) && !isFollower) {
@@ -115,7 +115,7 @@ final class FetchSessions {
         while (sessions.containsKey(id)) {
             id = random.nextInt(1, Integer.MAX_VALUE);
         }
-        var session = new FetchSession(id, usesTopicIds, clock.nowMs());
+        var session = new FetchSession(id, usesTopicIds, clock.stopwatchMs());
         sessions.put(id, session);
         if (isFollower) {
             ofFollowers.add(id);
@@ -140,7 +140,7 @@ final class FetchSessions {
     }
 
     private boolean isIdle(FetchSession session) {
-        return session.usedMs() <= clock.nowMs() - EVICTABLE_AFTER_MS;
+        return session.usedMs() <= clock.stopwatchMs() - EVICTABLE_AFTER_MS;
     }
 
     /**
@@ -154,7 +154,9 @@ final class FetchSessions {
         }
         isExpiryScheduled = true;
         long leftMs =
-                sessions.firstEntry().getValue().usedMs() + EVICTABLE_AFTER_MS - clock.nowMs();
+                sessions.firstEntry().getValue().usedMs()
+                        + EVICTABLE_AFTER_MS
+                        - clock.stopwatchMs();
         timer.accept(() -> onExpiryDue(timer), Math.clamp(leftMs, 1, EVICTABLE_AFTER_MS));
     }
 

@@ -28,6 +28,7 @@ final class RecentRejections {
 
     private record Kind(String topic, ErrorCode reason) {}
 
+    /** {@code sinceMs} is a wall-clock time, and {@code lastMs} a monotonic one. */
     private record Period(long count, long sinceMs, long lastMs, String message) {
 
         boolean isOver(long nowMs) {
@@ -47,12 +48,12 @@ final class RecentRejections {
         if (periods.size() >= KINDS_MAX && !periods.containsKey(kind)) {
             return;
         }
-        long nowMs = clock.nowMs();
+        long nowMs = clock.stopwatchMs();
         periods.compute(
                 kind,
                 (_, known) ->
                         known == null || known.isOver(nowMs)
-                                ? new Period(1, nowMs, nowMs, rejection.message())
+                                ? new Period(1, clock.nowMs(), nowMs, rejection.message())
                                 : new Period(
                                         known.count + 1,
                                         known.sinceMs,
@@ -69,7 +70,7 @@ final class RecentRejections {
 
     /** Sorted by topic and reason. */
     List<RejectedWrites> current() {
-        long nowMs = clock.nowMs();
+        long nowMs = clock.stopwatchMs();
         periods.values().removeIf(period -> period.isOver(nowMs));
         return periods.entrySet().stream()
                 .map(entry ->

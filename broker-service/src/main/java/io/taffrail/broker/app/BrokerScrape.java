@@ -41,7 +41,7 @@ final class BrokerScrape implements MultiCollector {
         var exposition = new Exposition();
         BrokerNode running = node.get();
         if (running != null) {
-            BrokerReading reading = BrokerReading.of(running, clock.nanoTime() / 1_000_000);
+            BrokerReading reading = BrokerReading.of(running, clock.stopwatchMs());
             Detail detail = limit.detail(reading.topics(), reading.partitions().size());
             BrokerSeries.write(exposition, running, reading, detail);
             CompactionSeries.write(exposition, running.compactorActivity(), reading, detail);

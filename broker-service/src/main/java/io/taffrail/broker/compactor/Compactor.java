@@ -164,7 +164,7 @@ public final class Compactor implements CompactionRunner {
         }
         due.sort(Comparator.comparingDouble((Due each) -> each.dirty().ratio()).reversed());
         synchronized (this) {
-            long nowMs = clock.nowMs();
+            long nowMs = clock.stopwatchMs();
             notBeforeMs.values().removeIf(until -> until <= nowMs);
             for (Due each : due) {
                 if (notBeforeMs.putIfAbsent(each.partition().id(), Long.MAX_VALUE) == null) {
@@ -177,7 +177,7 @@ public final class Compactor implements CompactionRunner {
 
     private void compact(PartitionCompaction partition) throws StoppingException {
         long beganNs = clock.nanoTime();
-        long untilMs = 0;
+        long untilMs = Long.MIN_VALUE;
         try {
             LogCompaction compaction = await(partition.begin(settings.limits()));
             if (compaction == null) {
@@ -185,14 +185,14 @@ public final class Compactor implements CompactionRunner {
             }
             try (compaction) {
                 boolean isDone = work(partition, compaction);
-                untilMs = isDone ? 0 : clock.nowMs() + settings.backoffMs();
+                untilMs = isDone ? Long.MIN_VALUE : clock.stopwatchMs() + settings.backoffMs();
             } finally {
                 statistics.ended(compaction, (clock.nanoTime() - beganNs) / 1_000_000);
             }
         } catch (IOException | RuntimeException e) {
             // Damage triggers a repair, which may restore values that must be compacted again.
             boolean isDamage = e instanceof DamagedLogException;
-            untilMs = clock.nowMs() + (isDamage ? settings.backoffMs() : RETRY_FAILED_MS);
+            untilMs = clock.stopwatchMs() + (isDamage ? settings.backoffMs() : RETRY_FAILED_MS);
             statistics.failed();
             partition.failed(e);
         } finally {

@@ -217,7 +217,7 @@ final class FollowerAppends {
 
     private void followOffsets(PartitionLog log, LeaderResponse.Records records) {
         long endOffset = log.view().endOffset();
-        long nowMs = clock.nanoTime() / 1_000_000;
+        long nowMs = clock.stopwatchMs();
         lag = ReplicaLag.after(lag, records.highWatermark() - endOffset, nowMs);
         highWatermark = Math.max(highWatermark, Math.min(records.highWatermark(), endOffset));
         log.deleteRecordsBefore(Math.min(records.logStartOffset(), highWatermark));

@@ -43,6 +43,6 @@ public record PartitionPorts(
 
     /** Monotonic time, for measuring durations. */
     long stopwatchMs() {
-        return clock.nanoTime() / 1_000_000;
+        return clock.stopwatchMs();
     }
 }

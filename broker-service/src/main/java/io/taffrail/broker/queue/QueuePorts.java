@@ -43,6 +43,6 @@ public record QueuePorts(
     }
 
     long stopwatchMs() {
-        return Math.floorDiv(clock.nanoTime(), 1_000_000);
+        return clock.stopwatchMs();
     }
 }

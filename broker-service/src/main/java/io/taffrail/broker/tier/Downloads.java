@@ -40,7 +40,7 @@ final class Downloads {
     private final Clock clock;
     final DownloadCache<TierIndex> indexes;
     final DownloadCache<Block> blocks;
-    private final AtomicLong loggedMs = new AtomicLong();
+    private final AtomicLong nextLogMs = new AtomicLong(Long.MIN_VALUE);
 
     private interface Decoder<V> {
         V decode(byte[] bytes) throws IOException;
@@ -140,9 +140,9 @@ final class Downloads {
                     new TierCounters.Unreadable(
                             partition + ": " + failure.getMessage(), clock.nanoTime()));
         }
-        long last = loggedMs.get();
-        long nowMs = clock.nowMs();
-        if (Math.abs(nowMs - last) >= LOG_INTERVAL_MS && loggedMs.compareAndSet(last, nowMs)) {
+        long dueMs = nextLogMs.get();
+        long nowMs = clock.stopwatchMs();
+        if (nowMs >= dueMs && nextLogMs.compareAndSet(dueMs, nowMs + LOG_INTERVAL_MS)) {
             LOG.atLevel(failure.isPermanent() ? Level.ERROR : Level.WARN)
                     .log("cannot read {} from object storage: {}", partition, failure.getMessage());
         }

@@ -40,6 +40,6 @@ public record TierPorts(
 
     /** Monotonic time, for measuring durations. */
     long stopwatchMs() {
-        return clock.nanoTime() / 1_000_000;
+        return clock.stopwatchMs();
     }
 }

@@ -98,7 +98,7 @@ final class Mutations {
                     clientId,
                     QuotaKey.CONTROLLER_MUTATION_RATE,
                     partitions,
-                    clock.nanoTime() / 1_000_000);
+                    clock.stopwatchMs());
         }
     }
 

@@ -159,6 +159,6 @@ public final class NodeWatch implements MetadataLog.Listener {
     }
 
     private long nowMs() {
-        return clock.nanoTime() / 1_000_000;
+        return clock.stopwatchMs();
     }
 }

@@ -3,6 +3,7 @@ package io.taffrail.copy.mirror;
 import io.taffrail.copy.kafka.LogRequests.Written;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.records.BatchHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ final class CopyPosition {
     long sourceEnd = UNKNOWN;
 
     /** Every record that the source had at this time has been copied. */
-    long reachedMs = UNKNOWN;
+    @Nullable Moment reached;
 
     /** A gap or a divergence. */
     @Nullable Problem problem;
@@ -50,7 +51,7 @@ final class CopyPosition {
     /** A high watermark that the copy has not reached, and when it was read. */
     private long markOffset = UNKNOWN;
 
-    private long markMs;
+    private @Nullable Moment marked;
 
     CopyPosition copy() {
         var copy = new CopyPosition();
@@ -64,10 +65,10 @@ final class CopyPosition {
         copy.targetEnd = targetEnd;
         copy.sourceStart = sourceStart;
         copy.sourceEnd = sourceEnd;
-        copy.reachedMs = reachedMs;
+        copy.reached = reached;
         copy.problem = problem;
         copy.markOffset = markOffset;
-        copy.markMs = markMs;
+        copy.marked = marked;
         return copy;
     }
 
@@ -108,7 +109,7 @@ final class CopyPosition {
         targetEnd = target.endOffset();
         if (offset < 0 || offset > targetEnd) {
             jumpTo(targetEnd);
-            reachedMs = UNKNOWN;
+            reached = null;
         } else if (offset < targetStart) {
             jumpTo(targetStart);
         }
@@ -145,19 +146,19 @@ final class CopyPosition {
     }
 
     /**
-     * @param readMs a time before the high watermark was read
+     * @param read a time before the high watermark was read
      */
-    void onHighWatermark(long highWatermark, long readMs) {
+    void onHighWatermark(long highWatermark, Moment read) {
         if (markOffset >= 0 && offset >= markOffset && isConfirmed) {
-            reachedMs = markMs;
+            reached = marked;
             markOffset = UNKNOWN;
         }
         if (offset >= highWatermark && offset >= targetEnd && isConfirmed) {
-            reachedMs = readMs;
+            reached = read;
             markOffset = UNKNOWN;
         } else if (markOffset < 0) {
             markOffset = Math.max(highWatermark, targetEnd);
-            markMs = readMs;
+            marked = read;
         }
     }
 

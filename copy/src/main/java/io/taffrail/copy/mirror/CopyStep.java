@@ -10,6 +10,7 @@ import io.taffrail.copy.kafka.Outcome;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Limits;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.client.NodeAddress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -50,7 +51,7 @@ final class CopyStep {
         final PartitionRef target;
         final PartitionCopy.Route route;
         final CopyPosition position;
-        final long beganMs;
+        final Moment began;
 
         @Nullable String failure;
 
@@ -79,13 +80,13 @@ final class CopyStep {
                 boolean isCompacted,
                 boolean needsAllRecords,
                 CopyPosition position,
-                long beganMs) {
+                Moment began) {
             this.target = target;
             this.route = route;
             this.isCompacted = isCompacted;
             this.needsAllRecords = needsAllRecords;
             this.position = position;
-            this.beganMs = beganMs;
+            this.began = began;
         }
 
         private boolean isActive() {
@@ -170,7 +171,7 @@ final class CopyStep {
     private static List<Item> finished(List<Item> some) {
         some.stream()
                 .filter(item -> item.isActive() && item.highWatermark >= 0)
-                .forEach(item -> item.position.onHighWatermark(item.highWatermark, item.beganMs));
+                .forEach(item -> item.position.onHighWatermark(item.highWatermark, item.began));
         return some;
     }
 

@@ -9,6 +9,7 @@ import io.taffrail.copy.kafka.TopicChanges;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.runtime.Moment;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -153,12 +154,15 @@ public final class Mirror {
 
     /** An application that has committed an offset does not produce that output again. */
     private void awaitRecords(PartitionCopies copies) {
-        long readMs = run.nowMs();
+        Moment read = run.now();
         long untilMs = run.stopwatchMs() + RECORDS_FIRST_MS;
         while (!tasks.isStopped()
                 && run.stopwatchMs() < untilMs
                 && copies.views().stream()
-                        .anyMatch(each -> !each.isStopped() && each.reachedMs() < readMs)) {
+                        .anyMatch(each ->
+                                !each.isStopped()
+                                        && (each.reached() == null
+                                                || each.reached().msSince(read) < 0))) {
             tasks.pause(PartitionCopies.POLL_MS / 2);
         }
     }

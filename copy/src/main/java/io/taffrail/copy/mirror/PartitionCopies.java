@@ -8,6 +8,7 @@ import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.client.NodeAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,11 +54,11 @@ final class PartitionCopies {
             long offset,
             long sourceStart,
             long targetStart,
-            long reachedMs,
+            @Nullable Moment reached,
             @Nullable Problem problem) {}
 
     /** A compacted partition that must be compared by key. */
-    record Audit(PartitionRef source, PartitionRef target, long reachedMs) {}
+    record Audit(PartitionRef source, PartitionRef target, Moment reached) {}
 
     PartitionCopies(Run run) {
         this.run = run;
@@ -89,7 +90,7 @@ final class PartitionCopies {
                                             && target.number() >= status.partitions().size());
                     copy =
                             new PartitionCopy(
-                                    target, topic, statusOf(target, status), isAdded, run.nowMs());
+                                    target, topic, statusOf(target, status), isAdded, run.now());
                 }
                 copy.topic = topic;
                 copy.topicProblem = problem;
@@ -128,7 +129,7 @@ final class PartitionCopies {
         if (route == null && original != null) {
             copy.onFailure(
                     "It has no leader in the %s.".formatted(from == null ? "source" : "target"),
-                    run.nowMs());
+                    run.stopwatchMs());
             hasFailures = true;
         }
     }
@@ -214,7 +215,7 @@ final class PartitionCopies {
                         copy.topic.isCompacted(),
                         copy.needsAllRecords(),
                         copy.position.copy(),
-                        run.nowMs());
+                        run.now());
         copy.item = item;
         copy.claimedTurn = ++turn;
         return item;
@@ -245,7 +246,7 @@ final class PartitionCopies {
         copy.item = null;
         copy.servedTurn = item.isServed ? ++turn : copy.servedTurn;
         if (item.hasSeenCompaction) {
-            copy.onCompactionSeen(item.beganMs);
+            copy.onCompactionSeen(item.began);
         }
         copy.onStep(item.position, run.nowMs());
         String failure = item.failure;
@@ -253,7 +254,7 @@ final class PartitionCopies {
             copy.failures = 0;
         } else {
             copy.position.doubt();
-            copy.onFailure(failure, run.nowMs());
+            copy.onFailure(failure, run.stopwatchMs());
             hasFailures = true;
         }
         boolean isDue = failure == null && item.mayContinue && copy.position.isBehind();
@@ -287,7 +288,9 @@ final class PartitionCopies {
         }
         copy.beginAudit();
         return new Audit(
-                Objects.requireNonNull(copy.route).source(), copy.target, copy.position.reachedMs);
+                Objects.requireNonNull(copy.route).source(),
+                copy.target,
+                Objects.requireNonNull(copy.position.reached));
     }
 
     /**
@@ -296,7 +299,7 @@ final class PartitionCopies {
     synchronized void endAudit(Audit audit, Comparison.@Nullable Result result) {
         PartitionCopy copy = copies.get(audit.target());
         if (copy != null) {
-            copy.endAudit(audit.reachedMs(), result);
+            copy.endAudit(audit.reached(), result);
         }
     }
 
@@ -306,16 +309,16 @@ final class PartitionCopies {
      * @param reported what the log has, possibly from another mirror
      */
     synchronized Map<UUID, MirrorStatus> statuses(Map<UUID, MirrorStatus> reported) {
-        long nowMs = run.nowMs();
+        Moment now = run.now();
         Map<UUID, List<MirrorStatus.Partition>> partitions = new LinkedHashMap<>();
         for (PartitionCopy copy : copies.values()) {
-            copy.adopt(statusOf(copy.target, reported).problem(), nowMs);
+            copy.adopt(statusOf(copy.target, reported).problem(), now.wallMs());
             partitions
                     .computeIfAbsent(copy.target.topicId(), _ -> new ArrayList<>())
-                    .add(copy.status(nowMs));
+                    .add(copy.status(now));
         }
         Map<UUID, MirrorStatus> statuses = new LinkedHashMap<>();
-        partitions.forEach((id, each) -> statuses.put(id, new MirrorStatus(nowMs, each)));
+        partitions.forEach((id, each) -> statuses.put(id, new MirrorStatus(now.wallMs(), each)));
         return statuses;
     }
 
@@ -334,7 +337,7 @@ final class PartitionCopies {
     }
 
     synchronized List<View> views() {
-        long nowMs = run.nowMs();
+        Moment now = run.now();
         return copies.values().stream()
                 .map(copy ->
                         new View(
@@ -344,8 +347,8 @@ final class PartitionCopies {
                                 copy.position.offset,
                                 copy.position.sourceStart,
                                 Math.max(copy.position.targetStart, copy.movedStart),
-                                copy.position.reachedMs,
-                                copy.problem(nowMs)))
+                                copy.position.reached,
+                                copy.problem(now)))
                 .toList();
     }
 }

@@ -4,6 +4,7 @@ import io.taffrail.copy.kafka.Leader;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
+import io.taffrail.kernel.runtime.Moment;
 import org.jspecify.annotations.Nullable;
 
 /** What the mirror knows about one partition. {@link PartitionCopies} guards it. */
@@ -34,7 +35,7 @@ final class PartitionCopy {
     /** A gap is skipped only once it is in the status, so that a crash cannot hide it. */
     boolean isGapUnreported;
 
-    /** Like {@link CopyPosition#reachedMs}, but also the tombstones are known to be complete. */
+    /** Like {@link CopyPosition#reached}, but also the tombstones are known to be complete. */
     long copiedUpToMs = CopyPosition.UNKNOWN;
 
     /** The log start offset that the mirror has last set in the target. */
@@ -46,8 +47,8 @@ final class PartitionCopy {
     private long failingSinceMs;
     private String failure = "";
 
-    /** When the copy last read a part of the log that may have lost a tombstone, or -1. */
-    private long suspectedMs = CopyPosition.UNKNOWN;
+    /** When the copy last read a part of the log that may have lost a tombstone, or null. */
+    private @Nullable Moment suspected;
 
     private boolean isBeingAudited;
 
@@ -58,7 +59,7 @@ final class PartitionCopy {
             MirroredTopic topic,
             MirrorStatus.Partition earlier,
             boolean isAdded,
-            long nowMs) {
+            Moment now) {
         this.target = target;
         this.isAdded = isAdded;
         this.topic = topic;
@@ -67,10 +68,10 @@ final class PartitionCopy {
         position.lastCrc = earlier.lastCrc();
         position.sourceEnd = earlier.sourceEndOffset();
         copiedUpToMs = earlier.copiedUpToMs();
-        adopt(earlier.problem(), nowMs);
+        adopt(earlier.problem(), now.wallMs());
         if (topic.isCompacted() && earlier.copiedEndOffset() != 0 && earlier.lastCrc() == 0) {
             // An earlier process may have left an audit undone.
-            onCompactionSeen(nowMs);
+            onCompactionSeen(now);
         }
     }
 
@@ -80,7 +81,7 @@ final class PartitionCopy {
     }
 
     private boolean isAudited() {
-        return suspectedMs < 0 && !isBeingAudited;
+        return suspected == null && !isBeingAudited;
     }
 
     boolean isStopped() {
@@ -88,7 +89,7 @@ final class PartitionCopy {
     }
 
     boolean isSettled() {
-        return position.reachedMs >= 0 && !position.isBehind() && isAudited();
+        return position.reached != null && !position.isBehind() && isAudited();
     }
 
     /** The result of the step that is in progress is ignored. */
@@ -123,74 +124,75 @@ final class PartitionCopy {
     void onStep(CopyPosition next, long nowMs) {
         isGapUnreported |= lasts(next.problem, nowMs) && !lasts(position.problem, nowMs);
         position = next;
-        settle(next.reachedMs);
+        settle(next.reached);
     }
 
-    private void settle(long reachedMs) {
-        if (isAudited() && reachedMs >= 0) {
-            copiedUpToMs = reachedMs;
+    private void settle(@Nullable Moment reached) {
+        if (isAudited() && reached != null) {
+            copiedUpToMs = reached.wallMs();
         }
     }
 
     /** The source's settings do not show how long it kept a tombstone, because they can change. */
-    void onCompactionSeen(long readMs) {
-        suspectedMs = readMs;
+    void onCompactionSeen(Moment read) {
+        suspected = read;
     }
 
     boolean needsAudit() {
-        return suspectedMs >= 0
-                && position.reachedMs >= suspectedMs
+        return suspected != null
+                && position.reached != null
+                && position.reached.msSince(suspected) >= 0
                 && !isStopped()
                 && route != null;
     }
 
     void beginAudit() {
-        suspectedMs = CopyPosition.UNKNOWN;
+        suspected = null;
         isBeingAudited = true;
     }
 
     /**
-     * @param reachedMs that of the position when the audit began
+     * @param reached that of the position when the audit began
      * @param result null if the audit has failed
      */
-    void endAudit(long reachedMs, Comparison.@Nullable Result result) {
+    void endAudit(Moment reached, Comparison.@Nullable Result result) {
         isBeingAudited = false;
         String difference = result == null ? null : result.difference();
         if (result == null) {
-            suspectedMs = Math.max(suspectedMs, reachedMs);
+            suspected = suspected == null || reached.msSince(suspected) > 0 ? reached : suspected;
         } else if (difference != null) {
             revoke();
             position.diverge(difference);
         } else {
-            copiedUpToMs = reachedMs;
+            copiedUpToMs = reached.wallMs();
         }
     }
 
-    void onFailure(String why, long nowMs) {
-        failingSinceMs = failures++ == 0 ? nowMs : failingSinceMs;
+    void onFailure(String why, long stopwatchMs) {
+        failingSinceMs = failures++ == 0 ? stopwatchMs : failingSinceMs;
         failure = why;
     }
 
-    @Nullable Problem problem(long nowMs) {
+    @Nullable Problem problem(Moment now) {
         if (topicProblem != null && !position.hasDiverged()) {
             return topicProblem;
         }
-        if (lasts(position.problem, nowMs)) {
+        if (lasts(position.problem, now.wallMs())) {
             return position.problem;
         }
-        return failures > 0 && nowMs - failingSinceMs >= QUIET_FAILURE_MS
+        return failures > 0 && now.stopwatchMs() - failingSinceMs >= QUIET_FAILURE_MS
                 ? new Problem(Problem.Kind.OTHER, failure)
                 : null;
     }
 
     /** A checksum of 0 leaves an unfinished audit to the next process. */
-    MirrorStatus.Partition status(long nowMs) {
+    MirrorStatus.Partition status(Moment now) {
         return new MirrorStatus.Partition(
                 position.sourceEnd,
                 position.offset,
                 copiedUpToMs,
                 position.lastEpoch,
                 isAudited() ? position.lastCrc : 0,
-                problem(nowMs));
+                problem(now));
     }
 }

@@ -2,6 +2,7 @@ package io.taffrail.copy.run;
 
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.kernel.runtime.Sleeper;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -70,9 +71,13 @@ public final class Run {
         return clock.nowMs();
     }
 
+    public Moment now() {
+        return clock.now();
+    }
+
     /** A monotonic time, for durations. */
     public long stopwatchMs() {
-        return clock.nanoTime() / 1_000_000;
+        return clock.stopwatchMs();
     }
 
     public byte[] randomBytes(int count) {

@@ -8,6 +8,7 @@ import io.taffrail.copy.kafka.LogRequests.Written;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.run.Limits;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;
 import java.util.HashMap;
@@ -69,7 +70,7 @@ class CopyStepTest {
         step(_ -> response(500, 500), item);
 
         assertThat(item.position.offset).isEqualTo(10);
-        assertThat(item.position.reachedMs).isNegative();
+        assertThat(item.position.reached).isNull();
         assertThat(item.mayContinue).isFalse();
     }
 
@@ -99,7 +100,7 @@ class CopyStepTest {
         step(_ -> response(15, 15), items);
 
         assertThat(written).isEmpty();
-        assertThat(items[1].position.reachedMs).isNegative();
+        assertThat(items[1].position.reached).isNull();
         assertThat(items).extracting(item -> item.isServed).containsExactly(true, false);
     }
 
@@ -211,7 +212,7 @@ class CopyStepTest {
                 isCompacted,
                 true,
                 position,
-                1);
+                new Moment(1, 1));
     }
 
     private void step(

@@ -88,7 +88,7 @@ public final class AuditedHandler implements ApiHandler {
     }
 
     private synchronized void recordCommit(Caller caller, InetSocketAddress peer, Audit audit) {
-        long nowMs = clock.nanoTime() / 1_000_000;
+        long nowMs = clock.stopwatchMs();
         var committer = new Committer(peer, audit.resourceName().hashCode());
         Long beforeMs = committedMs.putLast(committer, nowMs);
         if (committedMs.size() > COMMITTERS_MAX) {

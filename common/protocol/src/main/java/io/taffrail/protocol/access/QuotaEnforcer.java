@@ -21,6 +21,6 @@ public final class QuotaEnforcer {
 
     /** Maps an address to the throttle time of a new connection; 0 accepts the connection. */
     public static ToLongFunction<String> ofConnections(ClientQuotas quotas, Clock clock) {
-        return address -> quotas.countConnection(address, clock.nanoTime() / 1_000_000);
+        return address -> quotas.countConnection(address, clock.stopwatchMs());
     }
 }

@@ -73,7 +73,7 @@ final class ThrottlingHandler implements ApiHandler {
     }
 
     private long nowMs() {
-        return clock.nanoTime() / 1_000_000;
+        return clock.stopwatchMs();
     }
 
     /** The usage of one request. Its response is handled on the connection's event loop. */

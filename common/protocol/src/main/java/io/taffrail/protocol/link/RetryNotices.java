@@ -47,7 +47,7 @@ final class RetryNotices {
     }
 
     private void warnIfLasting(NodeAddress controller, String why) {
-        long nowMs = Clock.system().nanoTime() / 1_000_000;
+        long nowMs = Clock.system().stopwatchMs();
         if (latest.isEmpty()) {
             warnAtMs = nowMs + QUIET_MS;
         }

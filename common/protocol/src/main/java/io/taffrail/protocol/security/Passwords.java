@@ -144,14 +144,14 @@ public final class Passwords {
         synchronized (verified) {
             CacheEntry known = verified.get(credential);
             return known != null
-                    && clock.nowMs() < known.untilMs()
+                    && clock.stopwatchMs() < known.untilMs()
                     && MessageDigest.isEqual(known.digest(), digest);
         }
     }
 
     private void cache(ScramCredential credential, byte[] digest) {
         synchronized (verified) {
-            verified.put(credential, new CacheEntry(digest, clock.nowMs() + CACHE_MS));
+            verified.put(credential, new CacheEntry(digest, clock.stopwatchMs() + CACHE_MS));
             if (verified.size() > CACHE_ENTRIES_MAX) {
                 verified.remove(verified.keySet().iterator().next());
             }

@@ -49,7 +49,7 @@ final class ReadinessLog {
                 var log = new ReadinessLog(service);
                 var _ =
                         timer.scheduleWithFixedDelay(
-                                () -> log.check(indicator.health(), clock.nanoTime() / 1_000_000),
+                                () -> log.check(indicator.health(), clock.stopwatchMs()),
                                 0,
                                 CHECK_S,
                                 TimeUnit.SECONDS);

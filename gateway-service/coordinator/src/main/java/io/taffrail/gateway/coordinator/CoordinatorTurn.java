@@ -5,6 +5,7 @@ import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Moment;
 import java.util.UUID;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +63,8 @@ final class CoordinatorTurn<E> implements Turn<E> {
     }
 
     @Override
-    public long nowMs() {
-        return ports.clock().nowMs();
+    public Moment now() {
+        return ports.clock().now();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Moment;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,11 @@ import org.jspecify.annotations.Nullable;
 public interface Turn<E> {
 
     /** The wall-clock time, for written entries. Timers do not depend on it. */
-    long nowMs();
+    default long nowMs() {
+        return now().wallMs();
+    }
+
+    Moment now();
 
     MetadataImage image();
 

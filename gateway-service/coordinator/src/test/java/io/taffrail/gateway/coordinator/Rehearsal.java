@@ -4,6 +4,7 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +36,8 @@ public final class Rehearsal<Q extends CoordinatorRequest<?>, E> {
     private final Turn<E> turn =
             new Turn<>() {
                 @Override
-                public long nowMs() {
-                    return nowMs;
+                public Moment now() {
+                    return new Moment(nowMs, nowMs);
                 }
 
                 @Override

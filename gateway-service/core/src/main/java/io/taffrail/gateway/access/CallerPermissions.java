@@ -107,7 +107,7 @@ public final class CallerPermissions {
                         limit.value(),
                         QUOTA_WINDOW_S,
                         amount,
-                        clock.nanoTime() / 1_000_000);
+                        clock.stopwatchMs());
     }
 
     /**
@@ -121,7 +121,7 @@ public final class CallerPermissions {
         if (scope.recordsPerS() == 0) {
             return null;
         }
-        long nowMs = clock.nanoTime() / 1_000_000;
+        long nowMs = clock.stopwatchMs();
         long waitMs = quotas.spend(scope.id(), scope.recordsPerS(), 1, 0, nowMs);
         if (waitMs > 0) {
             return AccessErrors.tooFast(scope, waitMs);

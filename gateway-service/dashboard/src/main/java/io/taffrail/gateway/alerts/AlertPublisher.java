@@ -115,7 +115,7 @@ public final class AlertPublisher {
             topicId = topic.id().toString();
         }
         if (unsent.size() < UNSENT_MAX) {
-            unsent.addAll(known.observe(problems.get(), clock.nowMs()));
+            unsent.addAll(known.observe(problems.get(), clock.now()));
         }
         return send();
     }

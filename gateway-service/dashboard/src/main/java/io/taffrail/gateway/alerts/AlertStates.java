@@ -1,5 +1,6 @@
 package io.taffrail.gateway.alerts;
 
+import io.taffrail.kernel.runtime.Moment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,8 +15,8 @@ final class AlertStates {
 
     private final long delayMs;
     private final Map<String, AlertEvent> firing = new LinkedHashMap<>();
-    private final Map<String, Long> presentSinceMs = new HashMap<>();
-    private final Map<String, Long> absentSinceMs = new HashMap<>();
+    private final Map<String, Moment> presentSince = new HashMap<>();
+    private final Map<String, Moment> absentSince = new HashMap<>();
 
     AlertStates(long delayMs) {
         this.delayMs = delayMs;
@@ -31,29 +32,31 @@ final class AlertStates {
     }
 
     /** Returns the events to publish. */
-    List<AlertEvent> observe(Observation observation, long nowMs) {
+    List<AlertEvent> observe(Observation observation, Moment now) {
         Map<String, Alert> present = new LinkedHashMap<>();
         observation.present().forEach(alert -> present.putIfAbsent(alert.id(), alert));
-        presentSinceMs.keySet().retainAll(present.keySet());
+        presentSince.keySet().retainAll(present.keySet());
 
         List<AlertEvent> events = new ArrayList<>();
         for (AlertEvent open : firing.values()) {
             String id = open.alert().id();
             if (present.containsKey(id) || !observation.isMeasured().test(open.alert())) {
-                absentSinceMs.remove(id);
+                absentSince.remove(id);
                 continue;
             }
-            long endedMs = absentSinceMs.computeIfAbsent(id, _ -> nowMs);
-            if (nowMs - endedMs >= delayMs) {
-                absentSinceMs.remove(id);
+            Moment ended = absentSince.computeIfAbsent(id, _ -> now);
+            if (now.msSince(ended) >= delayMs) {
+                absentSince.remove(id);
+                // The clock may have been set back since the alert began.
+                long endedMs = Math.max(open.startedMs(), ended.wallMs());
                 events.add(new AlertEvent(open.alert(), open.startedMs(), endedMs));
             }
         }
         for (Alert alert : present.values()) {
-            long startedMs = presentSinceMs.computeIfAbsent(alert.id(), _ -> nowMs);
+            Moment started = presentSince.computeIfAbsent(alert.id(), _ -> now);
             AlertEvent open = firing.get(alert.id());
-            if (open == null && nowMs - startedMs >= delayMs) {
-                events.add(new AlertEvent(alert, startedMs, null));
+            if (open == null && now.msSince(started) >= delayMs) {
+                events.add(new AlertEvent(alert, started.wallMs(), null));
             } else if (open != null && !open.alert().type().equals(alert.type())) {
                 // For example, a disk that was almost full has failed.
                 events.add(new AlertEvent(alert, open.startedMs(), null));

@@ -91,7 +91,7 @@ final class BrokerLookup {
 
     /** Empty while the broker does not respond. */
     private CompletableFuture<Map<TopicPartition, Long>> sizes(int id) {
-        long nowMs = clock.nowMs();
+        long nowMs = clock.stopwatchMs();
         sizes.values().removeIf(each -> nowMs - each.atMs() > SIZES_AGE_MS);
 
         return sizes.computeIfAbsent(id, _ -> new Sizes(requestSizes(id), nowMs)).bytes();

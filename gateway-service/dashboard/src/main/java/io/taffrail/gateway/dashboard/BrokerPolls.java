@@ -118,7 +118,8 @@ final class BrokerPolls {
                         stats.compute(
                                 id,
                                 (_, earlier) ->
-                                        StatsWindow.of(earlier, given.value(), clock.nowMs()));
+                                        StatsWindow.of(
+                                                earlier, given.value(), clock.stopwatchMs()));
                     }
                 });
         BrokerSample before = samples.get(id);
@@ -127,7 +128,9 @@ final class BrokerPolls {
                 .whenComplete((response, _) -> {
                     try {
                         if (response instanceof CallResult.Success<BrokerCounters> given) {
-                            samples.put(id, BrokerSample.of(before, given.value(), clock.nowMs()));
+                            samples.put(
+                                    id,
+                                    BrokerSample.of(before, given.value(), clock.stopwatchMs()));
                         }
                     } finally {
                         inFlight.remove(id);
@@ -138,13 +141,13 @@ final class BrokerPolls {
     /** The last counters of a broker; null when they are older than 5 seconds. */
     @Nullable BrokerSample of(int brokerId) {
         BrokerSample sample = samples.get(brokerId);
-        return sample == null || clock.nowMs() - sample.atMs() > SILENT_MS ? null : sample;
+        return sample == null || clock.stopwatchMs() - sample.atMs() > SILENT_MS ? null : sample;
     }
 
     /** A broker's JVM and request statistics; null if they are older than 5 seconds. */
     @Nullable StatsWindow stats(int brokerId) {
         StatsWindow window = stats.get(brokerId);
-        return window == null || clock.nowMs() - window.atMs() > SILENT_MS ? null : window;
+        return window == null || clock.stopwatchMs() - window.atMs() > SILENT_MS ? null : window;
     }
 
     /** The sum over all brokers that report rates; null if none does. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rates null until the second sample after a broker start
  * @param topics counters and rates of each topic; idle topics may be missing
- * @param atMs when this gateway received them, in epoch milliseconds
+ * @param atMs when this gateway received them, by its monotonic clock
  */
 record BrokerSample(
         BrokerCounters counters,

@@ -93,13 +93,13 @@ final class CachedQuorum {
     /** The last response while it is fresh; null if no page has requested it recently. */
     @Nullable QuorumResponse last() {
         Known last = known;
-        boolean isFresh = last != null && clock.nowMs() - last.requestedMs <= SILENCE_MS_MAX;
+        boolean isFresh = last != null && clock.stopwatchMs() - last.requestedMs <= SILENCE_MS_MAX;
         return last != null && isFresh ? last.response.getNow(null) : null;
     }
 
     CompletableFuture<QuorumResponse> newest() {
         Known last = known;
-        long nowMs = clock.nowMs();
+        long nowMs = clock.stopwatchMs();
         boolean isGood =
                 last != null && (!last.response.isDone() || nowMs - last.requestedMs <= AGE_MS_MAX);
         if (last != null && isGood) {

@@ -20,6 +20,7 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.runtime.Moment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -42,7 +43,7 @@ record ClusterViewBuilder(
         List<Finding> transactions,
         Observation others,
         LagThresholds thresholds,
-        long nowMs) {
+        Moment now) {
 
     /** The facts and the problems that follow from them. */
     record Diagnosis(Facts facts, List<Finding> findings) {
@@ -72,11 +73,11 @@ record ClusterViewBuilder(
         Counts counts = counts();
         Diagnosis diagnosis =
                 diagnosis(quorum, topic -> ViewPermissions.mayDescribeTopic(access, topic));
-        times.update(diagnosis.keys(), nowMs);
+        times.update(diagnosis.keys(), now);
         return new Overview(
                 image.clusterId(),
                 version,
-                nowMs,
+                now.wallMs(),
                 HealthReport.of(
                         diagnosis.facts(),
                         counts,
@@ -120,9 +121,9 @@ record ClusterViewBuilder(
                 }
                 if (node.fenced()) {
                     down.add(node.id());
-                } else if (sample == null && states.isSettled(node, nowMs)) {
+                } else if (sample == null && states.isSettled(node, now)) {
                     silent.add(node.id());
-                } else if (sample != null && nowMs - sample.atMs() <= RESPONDING_MS) {
+                } else if (sample != null && now.stopwatchMs() - sample.atMs() <= RESPONDING_MS) {
                     responding.add(node.id());
                 }
             }
@@ -147,7 +148,7 @@ record ClusterViewBuilder(
                                         this::sizeBytes));
         Collection<GroupEntry> entries = groups == null ? List.of() : groups.groups().values();
         List<Finding> more = new ArrayList<>(transactions);
-        more.addAll(BackupFindings.of(tally.image(), isVisible, nowMs));
+        more.addAll(BackupFindings.of(tally.image(), isVisible, now.wallMs()));
         brokers.tiering()
                 .forEach((broker, status) -> more.addAll(TieringFindings.of(broker, status)));
         others.present().forEach(alert -> more.add(Finding.of(alert)));
@@ -238,7 +239,7 @@ record ClusterViewBuilder(
                 rates.bytesInPerS(),
                 rates.bytesOutPerS(),
                 sample == null ? Map.of() : sample.disks(),
-                states.sinceMs(node, nowMs));
+                states.since(node, now).wallMs());
     }
 
     private Gateway gateway(NodeImage node) {

@@ -25,6 +25,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.wire.HistoryLine;
 import io.taffrail.protocol.wire.HistoryQuery;
 import java.util.Collection;
@@ -143,12 +144,12 @@ public final class Dashboard {
 
     private void record() {
         try {
-            long nowMs = clock.nowMs();
-            states.update(metadata.image(), nowMs);
-            recorder.record(tally(), brokers, groups.last(), nowMs);
+            Moment now = clock.now();
+            states.update(metadata.image(), now);
+            recorder.record(tally(), brokers, groups.last(), now);
             // Runs even if no page is open, so that the next page can show when each problem began.
             var views = views(new QuorumResponse(null), groups.last());
-            problemTimes.update(views.diagnosis(quorum.last()).keys(), nowMs);
+            problemTimes.update(views.diagnosis(quorum.last()).keys(), now);
             if (problemTimes.hasOlder() && hasQueriedFencingTimes.compareAndSet(false, true)) {
                 queryFencingTimes();
             }
@@ -388,7 +389,7 @@ public final class Dashboard {
                 hanging.last(),
                 others.last().and(mirrors.last().alerts()),
                 others.thresholds(),
-                clock.nowMs());
+                clock.now());
     }
 
     private TopicViewBuilder topicViews(ImageTally now, @Nullable GroupSnapshot snapshot) {

@@ -49,7 +49,7 @@ final class GroupFindings {
         GroupRebalances rebalances = group.rebalances();
         boolean isUnstable =
                 rebalances != null
-                        && group.atMs() - rebalances.lastMs() <= RECENT_REBALANCE_MS
+                        && group.at().wallMs() - rebalances.lastMs() <= RECENT_REBALANCE_MS
                         && (rebalances.timeouts() >= TIMEOUTS_MIN
                                 || rebalances.count() >= REBALANCES_MIN);
         if (rebalances != null && isUnstable) {

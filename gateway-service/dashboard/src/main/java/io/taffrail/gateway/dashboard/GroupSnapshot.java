@@ -8,6 +8,7 @@ import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.dashboard.ClusterViews.WorstLag;
 import io.taffrail.gateway.dashboard.TopicPageViews.TopicLag;
 import io.taffrail.gateway.lag.Lag;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ record GroupSnapshot(
         Map<String, GroupEntry> groups,
         List<WorstLag> worst,
         Map<String, TopicLag> worstOfTopic,
-        long atMs) {
+        Moment at) {
 
     private static final int WORST_MAX = 10;
 
@@ -42,7 +43,7 @@ record GroupSnapshot(
      * @param description null if the coordinator did not respond or the group was not measured
      * @param isComplete whether the lags include every partition of the group
      * @param paces the progress rates of each partition
-     * @param emptySinceMs when its last member left; null if it has members, or this gateway has
+     * @param emptySince when its last member left; null if it has members, or this gateway has
      *     never seen any
      * @param rebalances null if its coordinator has recorded none
      */
@@ -52,9 +53,9 @@ record GroupSnapshot(
             List<Lag> lags,
             boolean isComplete,
             Map<TopicPartition, PartitionRates> paces,
-            @Nullable Long emptySinceMs,
+            @Nullable Moment emptySince,
             @Nullable GroupRebalances rebalances,
-            long atMs) {
+            Moment at) {
 
         /** A group without members for this long counts as abandoned. */
         private static final long ABANDONED_S = 3_600;
@@ -66,13 +67,13 @@ record GroupSnapshot(
                 boolean isComplete,
                 @Nullable GroupEntry before,
                 @Nullable GroupRebalances rebalances,
-                long nowMs) {
+                Moment now) {
             Map<TopicPartition, PartitionRates> paces = new HashMap<>();
             for (Lag lag : lags) {
                 PartitionRates known = before == null ? null : before.paces.get(lag.partition());
                 boolean isAssigned =
                         description != null && description.owner(lag.partition()) != null;
-                paces.put(lag.partition(), PartitionRates.of(known, lag, isAssigned, nowMs));
+                paces.put(lag.partition(), PartitionRates.of(known, lag, isAssigned, now));
             }
             return new GroupEntry(
                     listed,
@@ -80,25 +81,29 @@ record GroupSnapshot(
                     lags,
                     isComplete,
                     paces,
-                    emptySinceMs(description, before, nowMs),
+                    emptySince(description, before, now),
                     rebalances,
-                    nowMs);
+                    now);
         }
 
-        private static @Nullable Long emptySinceMs(
-                @Nullable Description now, @Nullable GroupEntry before, long nowMs) {
-            boolean isEmpty = now != null && now.members().isEmpty();
+        private static @Nullable Moment emptySince(
+                @Nullable Description description, @Nullable GroupEntry before, Moment now) {
+            boolean isEmpty = description != null && description.members().isEmpty();
             if (!isEmpty || before == null) {
                 return null;
             }
-            return before.members() > 0 ? Long.valueOf(nowMs) : before.emptySinceMs;
+            return before.members() > 0 ? now : before.emptySince;
         }
 
         GroupEntry withTopics(Predicate<String> isKept) {
             List<Lag> kept =
                     lags.stream().filter(lag -> isKept.test(lag.partition().topic())).toList();
             return new GroupEntry(
-                    listed, description, kept, isComplete, paces, emptySinceMs, rebalances, atMs);
+                    listed, description, kept, isComplete, paces, emptySince, rebalances, at);
+        }
+
+        @Nullable Long emptySinceMs() {
+            return emptySince == null ? null : emptySince.wallMs();
         }
 
         String name() {
@@ -116,7 +121,7 @@ record GroupSnapshot(
             }
             Double lagS = seconds();
             return (lagS == null || lagS >= ABANDONED_S)
-                    && (emptySinceMs == null || atMs - emptySinceMs >= ABANDONED_S * 1_000);
+                    && (emptySince == null || at.msSince(emptySince) >= ABANDONED_S * 1_000);
         }
 
         /**
@@ -147,7 +152,7 @@ record GroupSnapshot(
 
         long stalledSinceMs(Lag lag) {
             PartitionRates pace = paces.get(lag.partition());
-            return pace == null ? atMs : pace.stillSinceMs();
+            return (pace == null ? at : pace.stillSince()).wallMs();
         }
 
         /** The records consumed per second in all partitions; null if not measured yet. */
@@ -176,7 +181,7 @@ record GroupSnapshot(
 
         /** The highest lag in seconds: 0 without a lag, null when unknown. */
         @Nullable Double seconds() {
-            return Lag.longest(lags, isComplete, atMs);
+            return Lag.longest(lags, isComplete, at.wallMs());
         }
     }
 
@@ -193,7 +198,7 @@ record GroupSnapshot(
             Map<String, List<Lag>> lags,
             Set<String> partlyMeasured,
             List<GroupRebalances> rebalances,
-            long nowMs) {
+            Moment now) {
         Map<String, GroupRebalances> rebalancesOf = new HashMap<>();
         rebalances.forEach(each -> rebalancesOf.put(each.group(), each));
         Map<String, GroupEntry> groups = new TreeMap<>();
@@ -208,7 +213,7 @@ record GroupSnapshot(
                             status != null && !partlyMeasured.contains(each.group()),
                             before == null ? null : before.groups.get(each.group()),
                             rebalancesOf.get(each.group()),
-                            nowMs));
+                            now));
         }
         // Sorted by descending lag in seconds, or in records if the time is unknown. Abandoned
         // groups come last.
@@ -232,14 +237,15 @@ record GroupSnapshot(
                             Rounding.tenths(one.seconds())));
         }
         List<WorstLag> worst = lagging.stream().limit(WORST_MAX).map(GroupSnapshot::worst).toList();
-        return new GroupSnapshot(groups, worst, ofTopic, nowMs);
+        return new GroupSnapshot(groups, worst, ofTopic, now);
     }
 
     private static Stream<GroupLag> lagging(GroupEntry group) {
         boolean isAbandoned = group.isAbandoned();
         return group.lags().stream()
                 .filter(lag -> lag.records() > 0)
-                .map(lag -> new GroupLag(group, isAbandoned, lag, lag.seconds(group.atMs())));
+                .map(lag ->
+                        new GroupLag(group, isAbandoned, lag, lag.seconds(group.at().wallMs())));
     }
 
     private static WorstLag worst(GroupLag lagging) {
@@ -254,7 +260,7 @@ record GroupSnapshot(
 
     /** Whether every group was measured. A snapshot with time 0 is a placeholder for none. */
     boolean isComplete() {
-        return atMs != 0 && groups.values().stream().allMatch(GroupEntry::isMeasured);
+        return at.wallMs() != 0 && groups.values().stream().allMatch(GroupEntry::isMeasured);
     }
 
     /** The groups with a lag or an offset in a topic, with their lags in that topic only. */

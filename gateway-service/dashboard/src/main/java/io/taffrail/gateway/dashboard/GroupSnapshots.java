@@ -64,7 +64,7 @@ final class GroupSnapshots {
     CompletableFuture<CallResult<GroupSnapshot>> cachedOrNew(long ageMs, long freshMs) {
         CompletableFuture<CallResult<GroupSnapshot>> fresh = notOlderThan(freshMs);
         GroupSnapshot known = newest;
-        boolean isGoodEnough = known != null && clock.nowMs() - known.atMs() <= ageMs;
+        boolean isGoodEnough = known != null && clock.now().msSince(known.at()) <= ageMs;
         return known != null && isGoodEnough
                 ? CompletableFuture.completedFuture(CallResult.of(known))
                 : fresh;
@@ -73,7 +73,7 @@ final class GroupSnapshots {
     /** A snapshot of at most the given age. */
     CompletableFuture<CallResult<GroupSnapshot>> notOlderThan(long ageMs) {
         GroupSnapshot known = newest;
-        if (known != null && clock.nowMs() - known.atMs() <= ageMs) {
+        if (known != null && clock.now().msSince(known.at()) <= ageMs) {
             return CompletableFuture.completedFuture(CallResult.of(known));
         }
         CompletableFuture<CallResult<GroupSnapshot>> round;
@@ -112,7 +112,7 @@ final class GroupSnapshots {
             newest = given.value();
             return response;
         }
-        boolean isStillGood = known != null && clock.nowMs() - known.atMs() <= STALE_MS_MAX;
+        boolean isStillGood = known != null && clock.now().msSince(known.at()) <= STALE_MS_MAX;
         return known != null && isStillGood ? CallResult.of(known) : response;
     }
 
@@ -160,7 +160,7 @@ final class GroupSnapshots {
                                                     round.partlyMeasured(
                                                             progress, metadata.image()),
                                                     rebalances,
-                                                    clock.nowMs()));
+                                                    clock.now()));
                 });
     }
 }

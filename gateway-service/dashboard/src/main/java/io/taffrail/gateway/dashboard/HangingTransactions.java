@@ -60,7 +60,7 @@ final class HangingTransactions {
 
     /** Completes when {@link #last} is recent, or after a short wait for a slow node. */
     synchronized CompletableFuture<?> refresh(Supplier<Collection<TopicPartition>> partitions) {
-        long nowMs = clock.nowMs();
+        long nowMs = clock.stopwatchMs();
         if (search == null || (search.isDone() && nowMs - searchedMs > AGE_MS_MAX)) {
             searchedMs = nowMs;
             search =

@@ -2,6 +2,7 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.runtime.Moment;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -12,10 +13,10 @@ final class NodeStateTimes {
 
     private final Map<Integer, Seen> seen = new ConcurrentHashMap<>();
 
-    private record Seen(long epoch, String state, long sinceMs) {}
+    private record Seen(long epoch, String state, Moment since) {}
 
     /** Records the states in an image. Called on each tick. */
-    void update(MetadataImage image, long nowMs) {
+    void update(MetadataImage image, Moment now) {
         seen.keySet().removeIf(id -> image.node(id) == null);
         for (NodeImage node : image.nodes()) {
             String state = ClusterViewBuilder.state(image, node);
@@ -26,17 +27,17 @@ final class NodeStateTimes {
                                             && known.epoch == node.epoch()
                                             && known.state.equals(state)
                                     ? known
-                                    : new Seen(node.epoch(), state, nowMs));
+                                    : new Seen(node.epoch(), state, now));
         }
     }
 
-    long sinceMs(NodeImage node, long nowMs) {
+    Moment since(NodeImage node, Moment now) {
         Seen known = seen.get(node.id());
-        return known == null ? nowMs : known.sinceMs;
+        return known == null ? now : known.since;
     }
 
     /** Whether the node has been in its state for long enough to have responded to a request. */
-    boolean isSettled(NodeImage node, long nowMs) {
-        return nowMs - sinceMs(node, nowMs) > SETTLED_MS;
+    boolean isSettled(NodeImage node, Moment now) {
+        return now.msSince(since(node, now)) > SETTLED_MS;
     }
 }

@@ -38,6 +38,7 @@ public final class OtherProblems {
         this.thresholds = thresholds;
         this.measurement = measurement;
         this.clock = clock;
+        this.startedMs = clock.stopwatchMs() - AGE_MS_MAX;
     }
 
     String alertTopic() {
@@ -54,8 +55,8 @@ public final class OtherProblems {
 
     /** Completes when {@link #last} is recent, or after a short wait for a slow measurement. */
     synchronized CompletableFuture<?> refresh() {
-        long nowMs = clock.nowMs();
-        if (round.isDone() && Math.abs(nowMs - startedMs) >= AGE_MS_MAX) {
+        long nowMs = clock.stopwatchMs();
+        if (round.isDone() && nowMs - startedMs >= AGE_MS_MAX) {
             startedMs = nowMs;
             round =
                     CompletableFuture.runAsync(

@@ -1,7 +1,9 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.kernel.runtime.Moment;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,16 +19,15 @@ final class ProblemTimes {
     private static final long UNKNOWN = -1;
 
     private final Map<String, Long> since = new ConcurrentHashMap<>();
-    private volatile long beganMs = UNKNOWN;
+    private volatile @Nullable Moment began;
 
     /** Records the current problems. Called on each tick. */
-    void update(Collection<String> keys, long nowMs) {
-        if (beganMs == UNKNOWN) {
-            beganMs = nowMs;
-        }
+    void update(Collection<String> keys, Moment now) {
+        Moment first = Objects.requireNonNullElse(began, now);
+        began = first;
         since.keySet().retainAll(keys);
-        boolean isLearning = nowMs - beganMs < LEARNING_MS;
-        keys.forEach(key -> since.putIfAbsent(key, isLearning ? UNKNOWN : nowMs));
+        boolean isLearning = now.msSince(first) < LEARNING_MS;
+        keys.forEach(key -> since.putIfAbsent(key, isLearning ? UNKNOWN : now.wallMs()));
     }
 
     /** Whether a problem predates this gateway and has no known start time. */

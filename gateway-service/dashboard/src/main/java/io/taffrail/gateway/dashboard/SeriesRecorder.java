@@ -4,6 +4,7 @@ import io.taffrail.gateway.dashboard.ClusterViews.Rates;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.series.TimeSeriesStore;
 import io.taffrail.gateway.lag.Lag;
+import io.taffrail.kernel.runtime.Moment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -22,8 +23,8 @@ final class SeriesRecorder {
     }
 
     void record(
-            ImageTally tally, BrokerPolls brokers, @Nullable GroupSnapshot snapshot, long nowMs) {
-        store.begin(nowMs);
+            ImageTally tally, BrokerPolls brokers, @Nullable GroupSnapshot snapshot, Moment now) {
+        store.begin(now.wallMs());
         rates("", brokers.rates());
         store.putPeak("under_replicated", tally.underReplicated());
         store.putPeak("offline", tally.offline());
@@ -43,7 +44,7 @@ final class SeriesRecorder {
                             name + "records_in", sample.recordsInPerS(), sample.isActive(), false);
                     store.offer(name + "bytes_in", sample.bytesInPerS(), sample.isActive(), false);
                 });
-        if (snapshot != null && nowMs - snapshot.atMs() <= GROUPS_AGE_MS_MAX) {
+        if (snapshot != null && now.msSince(snapshot.at()) <= GROUPS_AGE_MS_MAX) {
             groups(snapshot);
         }
         store.end();

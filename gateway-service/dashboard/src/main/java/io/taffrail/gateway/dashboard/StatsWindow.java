@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A broker's statistics of the last minute. Immutable.
  *
  * @param samples the samples since the broker's last start, oldest first; at least one
- * @param atMs when this gateway received the newest
+ * @param atMs when this gateway received the newest, by its monotonic clock
  */
 record StatsWindow(List<BrokerStats> samples, long atMs) {
 

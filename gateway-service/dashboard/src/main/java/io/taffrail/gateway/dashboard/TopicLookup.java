@@ -13,6 +13,7 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerCounters.Replica;
 import java.util.HashMap;
@@ -50,7 +51,9 @@ final class TopicLookup {
                             "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
         }
         GroupSnapshot snapshot =
-                groups == null ? new GroupSnapshot(Map.of(), List.of(), Map.of(), 0) : groups;
+                groups == null
+                        ? new GroupSnapshot(Map.of(), List.of(), Map.of(), new Moment(0, 0))
+                        : groups;
         Map<String, List<Lag>> readers = snapshot.readersOf(name);
         return bounds(topic)
                 .thenCombine(led(topic), Leaders::new)

@@ -192,7 +192,7 @@ record TopicViewBuilder(
         return new Reader(
                 state(groups, name),
                 isComplete ? Long.toString(lags.stream().mapToLong(Lag::records).sum()) : null,
-                Rounding.tenths(Lag.longest(lags, isComplete, groups.atMs())));
+                Rounding.tenths(Lag.longest(lags, isComplete, groups.at().wallMs())));
     }
 
     private static String state(GroupSnapshot groups, String name) {

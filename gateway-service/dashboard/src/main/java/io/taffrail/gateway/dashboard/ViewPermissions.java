@@ -228,7 +228,7 @@ public final class ViewPermissions {
                                         && mayDescribeTopic(access, lag.topic()))
                         .toList(),
                 worstOfTopic,
-                all.atMs());
+                all.at());
     }
 
     /** The group, with only the topics that the caller may describe. */

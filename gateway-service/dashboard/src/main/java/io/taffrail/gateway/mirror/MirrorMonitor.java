@@ -9,6 +9,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Moment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ public final class MirrorMonitor {
     private MetadataImage image = MetadataImage.EMPTY;
     private List<TopicImage> mirrored = List.of();
     private StatusLog log;
-    private Map<UUID, Long> unknownSinceMs = Map.of();
+    private Map<UUID, Moment> unknownSince = Map.of();
 
     public MirrorMonitor(
             ClusterMetadata metadata, PartitionReader reader, MirrorSeries series, Clock clock) {
@@ -80,7 +81,7 @@ public final class MirrorMonitor {
         follow(metadata.image());
         boolean hasLog = !mirrored.isEmpty() && image.topic(MirrorStatus.TOPIC) != null;
         boolean isKnown = !image.clusterId().isEmpty() && (!hasLog || log.catchUp());
-        Mirrors next = isKnown ? mirrors(clock.nowMs()) : Mirrors.UNKNOWN;
+        Mirrors next = isKnown ? mirrors(clock.now()) : Mirrors.UNKNOWN;
         series.publish(next.topics().values());
         last = next;
     }
@@ -102,24 +103,24 @@ public final class MirrorMonitor {
         }
     }
 
-    private Mirrors mirrors(long nowMs) {
+    private Mirrors mirrors(Moment now) {
         Map<String, MirroredTopic> topics = new TreeMap<>();
-        Map<UUID, Long> stillUnknown = new HashMap<>();
+        Map<UUID, Moment> stillUnknown = new HashMap<>();
         for (TopicImage each : mirrored) {
-            long sinceMs = unknownSinceMs.getOrDefault(each.id(), nowMs);
+            Moment since = unknownSince.getOrDefault(each.id(), now);
             var topic =
                     new MirroredTopic(
                             each.name(),
                             each.partitions().size(),
                             log.of(each.id()),
-                            sinceMs,
-                            nowMs);
+                            now.wallMs() - now.msSince(since),
+                            now.wallMs());
             topics.put(each.name(), topic);
             if (topic.lagMs().isEmpty()) {
-                stillUnknown.put(each.id(), sinceMs);
+                stillUnknown.put(each.id(), since);
             }
         }
-        unknownSinceMs = stillUnknown;
+        unknownSince = stillUnknown;
         return new Mirrors(topics, MirrorAlerts.of(topics.values()));
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.kernel.runtime.Moment;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,32 +22,43 @@ class AlertStatesTest {
     }
 
     @Test
+    void stepsOfTheClockDoNotChangeTheDelay() {
+        assertThat(states.observe(PRESENT, new Moment(5_000, 0))).isEmpty();
+        assertThat(states.observe(PRESENT, new Moment(9_000, 10))).isEmpty();
+        assertThat(states.observe(PRESENT, new Moment(1_000, 30)))
+                .containsExactly(new AlertEvent(FULL, 5_000, null));
+        assertThat(states.observe(ABSENT, new Moment(1_010, 40))).isEmpty();
+        assertThat(states.observe(ABSENT, new Moment(500, 70)))
+                .containsExactly(new AlertEvent(FULL, 5_000, 5_000L));
+    }
+
+    @Test
     void anAlertFiresAndResolvesOnceAfterTheDelay() {
-        assertThat(states.observe(PRESENT, 0)).isEmpty();
-        assertThat(states.observe(ABSENT, 20)).isEmpty();
-        assertThat(states.observe(PRESENT, 40)).isEmpty();
-        assertThat(states.observe(PRESENT, 70)).containsExactly(new AlertEvent(FULL, 40, null));
-        assertThat(states.observe(ABSENT, 80)).isEmpty();
-        assertThat(states.observe(PRESENT, 100)).isEmpty();
-        assertThat(states.observe(ABSENT, 120)).isEmpty();
-        assertThat(states.observe(ABSENT, 150)).containsExactly(new AlertEvent(FULL, 40, 120L));
-        assertThat(states.observe(ABSENT, 500)).isEmpty();
+        assertThat(states.observe(PRESENT, at(0))).isEmpty();
+        assertThat(states.observe(ABSENT, at(20))).isEmpty();
+        assertThat(states.observe(PRESENT, at(40))).isEmpty();
+        assertThat(states.observe(PRESENT, at(70))).containsExactly(new AlertEvent(FULL, 40, null));
+        assertThat(states.observe(ABSENT, at(80))).isEmpty();
+        assertThat(states.observe(PRESENT, at(100))).isEmpty();
+        assertThat(states.observe(ABSENT, at(120))).isEmpty();
+        assertThat(states.observe(ABSENT, at(150))).containsExactly(new AlertEvent(FULL, 40, 120L));
+        assertThat(states.observe(ABSENT, at(500))).isEmpty();
     }
 
     @Test
     void aSuccessorResolvesAnAlertOnlyAfterItHasCheckedTheSubject() {
         states.replay(AlertEvent.parse(new String(new AlertEvent(FULL, 5, null).toJson(), UTF_8)));
-        assertThat(states.observe(ABSENT, 100)).isEmpty();
-        assertThat(states.observe(UNKNOWN, 200)).isEmpty();
-        assertThat(states.observe(ABSENT, 300)).isEmpty();
-        assertThat(states.observe(ABSENT, 330)).containsExactly(new AlertEvent(FULL, 5, 300L));
+        assertThat(states.observe(ABSENT, at(100))).isEmpty();
+        assertThat(states.observe(UNKNOWN, at(200))).isEmpty();
+        assertThat(states.observe(ABSENT, at(300))).isEmpty();
+        assertThat(states.observe(ABSENT, at(330))).containsExactly(new AlertEvent(FULL, 5, 300L));
     }
 
     @Test
     void anAlertFiresAgainWhenItsTypeChanges() {
         states.replay(new AlertEvent(FULL, 5, null));
         Alert failed = disk("disk_failed");
-        assertThat(states.observe(new Observation(List.of(failed), _ -> true), 10))
+        assertThat(states.observe(new Observation(List.of(failed), _ -> true), at(10)))
                 .containsExactly(new AlertEvent(failed, 5, null));
     }
 
@@ -69,5 +81,9 @@ class AlertStatesTest {
             assertThatThrownBy(() -> LagThresholds.parse(entries))
                     .hasMessageContainingAll("taffrail.alerts.lag", entries.getLast());
         }
+    }
+
+    private static Moment at(long ms) {
+        return new Moment(ms, ms);
     }
 }

@@ -11,6 +11,7 @@ import io.taffrail.gateway.dashboard.ClusterViews.Problem;
 import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.lag.Lag;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.wire.GroupRebalances;
 import io.taffrail.protocol.wire.GroupRebalances.Cause;
 import java.util.List;
@@ -29,7 +30,18 @@ class GroupFindingsTest {
     private static final long STEP_MS = 10_000;
 
     private long nowMs = 1_000_000;
+    private long stopwatchMs = -5_000_000;
     private @Nullable GroupEntry entry;
+
+    @Test
+    void stepsOfTheClockChangeNoRate() {
+        for (int i = 0; i < 5; i++) {
+            nowMs += i < 3 ? 7_200_000 : -3_600_000;
+            snapshot(1, lag(ONE, 1_000L * i, 5_000 + 3_000L * i, 42));
+        }
+        assertThat(problem().effect())
+                .isEqualTo("It consumes 100 records/s, and producers write 300 records/s.");
+    }
 
     @Test
     void aGroupThatKeepsUpHasNoProblem() {
@@ -122,6 +134,7 @@ class GroupFindingsTest {
         assertThat(problem().sinceMs()).isEqualTo(leftMs);
 
         nowMs += 3_600_000;
+        stopwatchMs += 3_600_000;
         snapshot(0, lag(ONE, 100, 400, 3_600));
         assertThat(problem().level()).isEqualTo("note");
         assertThat(Objects.requireNonNull(finding()).needsAttention()).isFalse();
@@ -132,6 +145,7 @@ class GroupFindingsTest {
         snapshot(1, lag(ONE, 100, 100, 0));
         snapshot(0, lag(ONE, 100, 100, 0));
         nowMs += 8 * 3_600_000;
+        stopwatchMs += 8 * 3_600_000;
         snapshot(0, lag(ONE, 100, 110, 20));
         assertThat(problem().level()).isEqualTo("warn");
     }
@@ -218,6 +232,7 @@ class GroupFindingsTest {
 
     private void snapshot(int members, Lag... lags) {
         nowMs += STEP_MS;
+        stopwatchMs += STEP_MS;
         entry = entry(members, null, lags);
     }
 
@@ -245,7 +260,7 @@ class GroupFindingsTest {
                 true,
                 entry,
                 rebalances,
-                nowMs);
+                new Moment(nowMs, stopwatchMs));
     }
 
     private Lag lag(TopicPartition partition, long committed, long end, long seconds) {

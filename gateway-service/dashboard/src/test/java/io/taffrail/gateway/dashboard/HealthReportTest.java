@@ -13,6 +13,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.wire.RejectedWrites;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,14 +161,14 @@ class HealthReportTest {
     @Test
     void aProblemIsReportedWithItsStartTime() {
         var times = new ProblemTimes();
-        times.update(List.of("old"), 1_000);
-        times.update(List.of("old"), 60_000);
-        times.update(List.of("old", "new"), 61_000);
-        times.update(List.of("old", "new"), 90_000);
+        times.update(List.of("old"), at(1_000));
+        times.update(List.of("old"), at(60_000));
+        times.update(List.of("old", "new"), at(61_000));
+        times.update(List.of("old", "new"), at(90_000));
         assertThat(times.sinceMs("new")).isEqualTo(61_000);
         assertThat(times.sinceMs("old")).as("it is older than the gateway").isNull();
-        times.update(List.of(), 91_000);
-        times.update(List.of("new"), 92_000);
+        times.update(List.of(), at(91_000));
+        times.update(List.of("new"), at(92_000));
         assertThat(times.sinceMs("new")).isEqualTo(92_000);
     }
 
@@ -209,5 +210,9 @@ class HealthReportTest {
                 Map.of(),
                 Map.of(),
                 _ -> List.of());
+    }
+
+    private static Moment at(long ms) {
+        return new Moment(ms, ms);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.clusterclient.GroupAdmin.Listed;
 import io.taffrail.gateway.dashboard.series.TimeSeriesStore;
+import io.taffrail.kernel.runtime.Moment;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +25,7 @@ class SeriesRecorderTest {
                                 Map.of(),
                                 Set.of(),
                                 List.of(),
-                                1_000));
+                                new Moment(1_000, 0)));
         store.end();
     }
 

@@ -94,7 +94,7 @@ public final class ConditionalProducer {
         private final NewRecord record;
         private final AppendCondition condition;
         private final AppendAttempts attempts =
-                new AppendAttempts(clock.nowMs(), limits.deliveryTimeoutMs());
+                new AppendAttempts(clock.stopwatchMs(), limits.deliveryTimeoutMs());
 
         Sending(TopicImage topic, NewRecord record, AppendCondition condition) {
             this.topicId = topic.id();
@@ -133,7 +133,7 @@ public final class ConditionalProducer {
 
         private CompletableFuture<CallResult<AppendOutcome>> onRejected(
                 PooledProducer pooled, ByteBuffer batch, Rejection why) {
-            return switch (attempts.onRejected(why.reason(), clock.nowMs())) {
+            return switch (attempts.onRejected(why.reason(), clock.stopwatchMs())) {
                 case RETRY -> scheduler.after(attempts.backoffMs(), () -> send(pooled, batch));
                 case NEW_PRODUCER -> scheduler.after(attempts.backoffMs(), this::begin);
                 case DONE -> finish(pooled, new AppendOutcome.Appended(-1, -1));

@@ -75,7 +75,7 @@ final class PartitionLane {
             NewRecord record, Deliveries sink, int tag, int weight, int batchBytesMax) {
         AccumulatingBatch last = waiting.peekLast();
         if (last == null || !last.append(record, sink, tag, weight)) {
-            var next = new AccumulatingBatch(batchBytesMax, clock.nowMs());
+            var next = new AccumulatingBatch(batchBytesMax, clock.stopwatchMs());
             // The first record always fits. The broker decides whether it is too large.
             next.append(record, sink, tag, weight);
             waiting.add(next);
@@ -126,7 +126,7 @@ final class PartitionLane {
                 };
         Consumer<Rejection> onRejected =
                 why -> {
-                    if (attempts.countFailure(clock.nowMs())) {
+                    if (attempts.countFailure(clock.stopwatchMs())) {
                         timers.schedule(attempts.backoffMs(), again);
                     } else {
                         finish(batch, () -> batch.rejected(why));
@@ -145,7 +145,7 @@ final class PartitionLane {
 
     private void onRejected(
             AccumulatingBatch batch, ByteBuffer bytes, AppendAttempts attempts, Rejection why) {
-        switch (attempts.onRejected(why.reason(), clock.nowMs())) {
+        switch (attempts.onRejected(why.reason(), clock.stopwatchMs())) {
             case RETRY -> timers.schedule(attempts.backoffMs(), () -> send(batch, bytes, attempts));
             case NEW_PRODUCER -> {
                 abandonIdentity();

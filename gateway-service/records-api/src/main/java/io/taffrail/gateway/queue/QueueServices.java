@@ -26,6 +26,6 @@ public record QueueServices(
 
     /** The monotonic time. */
     public long monotonicMs() {
-        return clock.nanoTime() / 1_000_000;
+        return clock.stopwatchMs();
     }
 }

@@ -25,14 +25,14 @@ final class SocketCaller {
         Clock clock = services.clock();
         this.caller = caller;
         this.services = services;
-        this.openedMs = clock.nowMs();
+        this.openedMs = clock.stopwatchMs();
     }
 
     /** Why the socket must be closed, or null. */
     @Nullable Rejection closeCause() {
         boolean mayStillAuthenticate =
                 caller.isMissing()
-                        && services.clock().nowMs() - openedMs < AUTHENTICATION_TIMEOUT_MS;
+                        && services.clock().stopwatchMs() - openedMs < AUTHENTICATION_TIMEOUT_MS;
         return mayStillAuthenticate ? null : caller.authenticationError();
     }
 

@@ -33,7 +33,7 @@ final class UnauthorizedEntryPoint implements AuthenticationEntryPoint {
     private final Counter rejected;
     private final Clock clock;
     private final HandshakeRejection sockets;
-    private final AtomicLong loggedMs = new AtomicLong();
+    private final AtomicLong nextLogMs = new AtomicLong(Long.MIN_VALUE);
     private final AtomicLong unlogged = new AtomicLong();
 
     UnauthorizedEntryPoint(Counter rejected, Clock clock, HandshakeRejection sockets) {
@@ -119,9 +119,9 @@ final class UnauthorizedEntryPoint implements AuthenticationEntryPoint {
     private void count(HttpServletRequest request) {
         rejected.increment();
         long more = unlogged.incrementAndGet();
-        long nowMs = clock.nowMs();
-        long beforeMs = loggedMs.get();
-        if (nowMs - beforeMs >= LOG_MS && loggedMs.compareAndSet(beforeMs, nowMs)) {
+        long nowMs = clock.stopwatchMs();
+        long dueMs = nextLogMs.get();
+        if (nowMs >= dueMs && nextLogMs.compareAndSet(dueMs, nowMs + LOG_MS)) {
             unlogged.addAndGet(-more);
             LOG.warn(
                     "{} HTTP request(s) had an invalid password, key or token; the last came from {}",

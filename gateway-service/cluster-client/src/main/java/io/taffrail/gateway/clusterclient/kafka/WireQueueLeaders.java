@@ -52,7 +52,7 @@ final class WireQueueLeaders implements QueueLeaders {
     }
 
     static long stopwatchMs() {
-        return Clock.system().nanoTime() / 1_000_000;
+        return Clock.system().stopwatchMs();
     }
 
     /** Repeats the step for a few seconds while its result is transient. */

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.coordinator.group;
 
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.wire.GroupRebalances;
 import io.taffrail.protocol.wire.GroupRebalances.Cause;
 import java.util.ArrayDeque;
@@ -17,10 +18,10 @@ public final class RecentRebalances {
 
     private final Deque<Rebalance> newestLast = new ArrayDeque<>();
 
-    private record Rebalance(long atMs, Cause cause, String client, long timeoutMs) {}
+    private record Rebalance(Moment at, Cause cause, String client, long timeoutMs) {}
 
-    public void add(long nowMs, Cause cause, String client, long timeoutMs) {
-        newestLast.addLast(new Rebalance(nowMs, cause, client, timeoutMs));
+    public void add(Moment now, Cause cause, String client, long timeoutMs) {
+        newestLast.addLast(new Rebalance(now, cause, client, timeoutMs));
         if (newestLast.size() > KEPT_MAX) {
             newestLast.removeFirst();
         }
@@ -30,14 +31,14 @@ public final class RecentRebalances {
      * Replaces the cause of the rebalance in progress with the loss of a member, which is more
      * informative.
      */
-    public void onMemberLost(long nowMs, Cause cause, String client, long timeoutMs) {
+    public void onMemberLost(Moment now, Cause cause, String client, long timeoutMs) {
         Rebalance inProgress = newestLast.pollLast();
-        add(inProgress == null ? nowMs : inProgress.atMs, cause, client, timeoutMs);
+        add(inProgress == null ? now : inProgress.at, cause, client, timeoutMs);
     }
 
     /** Null without a rebalance in the last 20 minutes. */
-    public @Nullable GroupRebalances of(String group, long nowMs) {
-        newestLast.removeIf(each -> nowMs - each.atMs > WINDOW_MS);
+    public @Nullable GroupRebalances of(String group, Moment now) {
+        newestLast.removeIf(each -> now.msSince(each.at) > WINDOW_MS);
         if (newestLast.isEmpty()) {
             return null;
         }
@@ -53,8 +54,9 @@ public final class RecentRebalances {
                 group,
                 newestLast.size(),
                 timeouts,
-                newestLast.getFirst().atMs,
-                last.atMs,
+                // Readers compare these with the current time, also after a step of the clock.
+                now.wallMs() - now.msSince(newestLast.getFirst().at),
+                now.wallMs() - now.msSince(last.at),
                 significant.cause,
                 significant.client,
                 significant.timeoutMs);

@@ -6,6 +6,7 @@ import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Moment;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
@@ -29,8 +30,8 @@ public final class GroupLogProbe {
     public static Turn<GroupEntry> turn(List<GroupEntry> log) {
         return new Turn<>() {
             @Override
-            public long nowMs() {
-                return 0;
+            public Moment now() {
+                return new Moment(0, 0);
             }
 
             @Override

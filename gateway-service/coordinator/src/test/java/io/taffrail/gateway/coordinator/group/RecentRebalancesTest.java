@@ -2,6 +2,7 @@ package io.taffrail.gateway.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.wire.GroupRebalances;
 import io.taffrail.protocol.wire.GroupRebalances.Cause;
 import org.junit.jupiter.api.Test;
@@ -12,10 +13,10 @@ class RecentRebalancesTest {
 
     @Test
     void theLastTimeoutIsReportedInPreferenceToLaterCauses() {
-        recent.add(1_000, Cause.JOINED, "a", 0);
-        recent.add(2_000, Cause.POLL_TIMEOUT, "b", 300_000);
-        recent.add(3_000, Cause.JOINED, "b", 0);
-        assertThat(recent.of("billing", 4_000))
+        recent.add(at(1_000), Cause.JOINED, "a", 0);
+        recent.add(at(2_000), Cause.POLL_TIMEOUT, "b", 300_000);
+        recent.add(at(3_000), Cause.JOINED, "b", 0);
+        assertThat(recent.of("billing", at(4_000)))
                 .isEqualTo(
                         new GroupRebalances(
                                 "billing", 3, 1, 1_000, 3_000, Cause.POLL_TIMEOUT, "b", 300_000));
@@ -23,10 +24,10 @@ class RecentRebalancesTest {
 
     @Test
     void aLeaveIsReportedInPreferenceToALaterJoin() {
-        recent.add(1_000, Cause.LEFT, "a", 0);
-        recent.add(2_000, Cause.LEFT, "b", 0);
-        recent.add(3_000, Cause.JOINED, "c", 0);
-        assertThat(recent.of("billing", 4_000))
+        recent.add(at(1_000), Cause.LEFT, "a", 0);
+        recent.add(at(2_000), Cause.LEFT, "b", 0);
+        recent.add(at(3_000), Cause.JOINED, "c", 0);
+        assertThat(recent.of("billing", at(4_000)))
                 .isNotNull()
                 .extracting(GroupRebalances::cause, GroupRebalances::client)
                 .containsExactly(Cause.LEFT, "b");
@@ -34,9 +35,9 @@ class RecentRebalancesTest {
 
     @Test
     void aMemberLostDuringARebalanceBecomesItsCause() {
-        recent.add(1_000, Cause.JOINED, "a", 0);
-        recent.onMemberLost(61_000, Cause.REBALANCE_TIMEOUT, "b", 60_000);
-        assertThat(recent.of("billing", 62_000))
+        recent.add(at(1_000), Cause.JOINED, "a", 0);
+        recent.onMemberLost(at(61_000), Cause.REBALANCE_TIMEOUT, "b", 60_000);
+        assertThat(recent.of("billing", at(62_000)))
                 .isEqualTo(
                         new GroupRebalances(
                                 "billing",
@@ -51,15 +52,19 @@ class RecentRebalancesTest {
 
     @Test
     void atMostFiftyRebalancesAreKeptForTwentyMinutes() {
-        recent.add(1_000, Cause.LEFT, "a", 0);
-        assertThat(recent.of("billing", 1_000 + RecentRebalances.WINDOW_MS)).isNotNull();
-        assertThat(recent.of("billing", 1_001 + RecentRebalances.WINDOW_MS)).isNull();
+        recent.add(at(1_000), Cause.LEFT, "a", 0);
+        assertThat(recent.of("billing", at(1_000 + RecentRebalances.WINDOW_MS))).isNotNull();
+        assertThat(recent.of("billing", at(1_001 + RecentRebalances.WINDOW_MS))).isNull();
         for (int i = 0; i < 2 * RecentRebalances.KEPT_MAX; i++) {
-            recent.add(i, Cause.LEFT, "a", 0);
+            recent.add(at(i), Cause.LEFT, "a", 0);
         }
-        assertThat(recent.of("billing", 100))
+        assertThat(recent.of("billing", at(100)))
                 .isNotNull()
                 .extracting(GroupRebalances::count)
                 .isEqualTo(RecentRebalances.KEPT_MAX);
+    }
+
+    private static Moment at(long ms) {
+        return new Moment(ms, ms);
     }
 }

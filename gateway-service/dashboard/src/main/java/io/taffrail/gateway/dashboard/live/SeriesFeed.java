@@ -19,6 +19,9 @@ final class SeriesFeed implements LiveFeed {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
+    /** After a step of the clock or a long pause, a snapshot replaces the points. */
+    private static final int APPENDS_MAX = 60;
+
     private final Channel.Series channel;
     private final Dashboard dashboard;
 
@@ -59,20 +62,23 @@ final class SeriesFeed implements LiveFeed {
 
     @Override
     public synchronized void refresh() {
-        if (viewers.isEmpty() || dashboard.endMs(channel) <= endMs) {
+        if (viewers.isEmpty() || dashboard.endMs(channel) == endMs) {
             return;
         }
         SeriesView more = dashboard.since(channel, endMs);
         long steps = (more.endMs() - endMs) / more.stepMs();
+        if (steps < 0 || steps > APPENDS_MAX) {
+            SeriesView whole = dashboard.whole(channel);
+            endMs = whole.endMs();
+            byte[] json = JSON.writeValueAsBytes(whole);
+            viewers.forEach(viewer -> viewer.update("snapshot", json));
+            return;
+        }
         for (int i = 0; i < steps; i++) {
             endMs += more.stepMs();
             Map<String, @Nullable Double> values = new LinkedHashMap<>();
             for (Map.Entry<String, List<@Nullable Double>> series : more.series().entrySet()) {
-                List<@Nullable Double> points = series.getValue();
-                // All series have the same length, shorter than steps only after a pause longer
-                // than the rings.
-                int at = points.size() - (int) steps + i;
-                values.put(series.getKey(), at < 0 ? null : points.get(at));
+                values.put(series.getKey(), series.getValue().get(i));
             }
             byte[] json = JSON.writeValueAsBytes(new Append(endMs, values));
             viewers.forEach(viewer -> viewer.update("append", json));

@@ -42,6 +42,14 @@ final class Ring {
         points[at(step)] = value;
     }
 
+    /** Drops the points from a step on. */
+    void truncate(long endStep) {
+        lastStep = Math.min(lastStep, endStep - 1);
+        if (lastStep < firstStep) {
+            firstStep = NONE;
+        }
+    }
+
     /** Grows the array up to its limit; then drops the oldest points. */
     private void makeRoomFor(long step) {
         long needed = step - firstStep + 1;

@@ -34,6 +34,14 @@ final class Series {
             count++;
         }
 
+        void truncate(long timeMs) {
+            ring.truncate(resolution.step(timeMs));
+            if (step > resolution.step(timeMs)) {
+                sum = 0;
+                count = 0;
+            }
+        }
+
         /** Adds a point for the last step if it is over. */
         void closeBefore(long timeMs) {
             if (count > 0 && resolution.step(timeMs) != step) {
@@ -65,6 +73,12 @@ final class Series {
     /** Closes the steps that ended before a time. */
     void closeBefore(long timeMs) {
         rings.values().forEach(folded -> folded.closeBefore(timeMs));
+    }
+
+    /** Drops the points of the steps that have not ended at a time. */
+    void truncate(long timeMs) {
+        rings.values().forEach(folded -> folded.truncate(timeMs));
+        activeMs = Math.min(activeMs, timeMs);
     }
 
     Ring ring(Resolution resolution) {

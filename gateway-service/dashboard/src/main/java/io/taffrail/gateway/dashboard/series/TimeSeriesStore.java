@@ -37,9 +37,13 @@ public final class TimeSeriesStore {
      */
     public record SeriesView(long stepMs, long endMs, Map<String, List<@Nullable Double>> series) {}
 
-    /** Sets the time of the next points, which never decreases. */
+    /** Sets the time of the next points. If the clock was set back, drops the points after it. */
     public synchronized void begin(long timeMs) {
-        nowMs = Math.max(nowMs, timeMs);
+        if (timeMs < nowMs) {
+            series.values().forEach(each -> each.truncate(timeMs));
+            knownMs = Math.min(knownMs, timeMs);
+        }
+        nowMs = timeMs;
     }
 
     /** Completes the points of the current time and makes them readable. */

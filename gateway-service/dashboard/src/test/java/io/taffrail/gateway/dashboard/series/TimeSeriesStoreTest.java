@@ -14,6 +14,20 @@ class TimeSeriesStoreTest {
     private final TimeSeriesStore store = new TimeSeriesStore();
 
     @Test
+    void pointsContinueAfterTheClockIsSetBack() {
+        for (int s = 100; s < 110; s++) {
+            second(s, 1);
+        }
+        second(102, 2);
+        second(103, 3);
+        assertThat(points(Resolution.FINE)).containsExactly(1.0, 1.0, 2.0);
+        second(50, 4);
+        second(51, 5);
+        assertThat(points(Resolution.FINE)).containsExactly(4.0);
+        assertThat(store.endMs(Resolution.FINE)).isEqualTo(51_000);
+    }
+
+    @Test
     void aStepHasAPointWhenItIsOver() {
         second(100, 5);
         assertThat(points(Resolution.FINE)).containsExactly((Double) null);

@@ -106,9 +106,9 @@ public final class SearchEndpoint {
         HttpCall.disableProxyBuffering(call.response());
         PageWriter.Records records = out -> found.writeTo(out, 1);
         Clock clock = services.clock();
-        long startMs = clock.nowMs();
+        long startMs = clock.stopwatchMs();
         long writtenMs = startMs;
-        while (!search.isEnded() && clock.nowMs() - startMs < PAGE_MS_MAX) {
+        while (!search.isEnded() && clock.stopwatchMs() - startMs < PAGE_MS_MAX) {
             Rejection failure = search.step(found);
             if (failure != null && search.hasBegun()) {
                 // The page ends early. The next one starts here, and reports the failure.
@@ -116,11 +116,11 @@ public final class SearchEndpoint {
             }
             orProblem(failure);
             if (found.isFull()
-                    || (search.hasBegun() && clock.nowMs() - writtenMs >= SILENT_MS_MAX)) {
+                    || (search.hasBegun() && clock.stopwatchMs() - writtenMs >= SILENT_MS_MAX)) {
                 search.releaseMemory();
                 page.writePart(found.size(), records);
                 page.flush();
-                writtenMs = clock.nowMs();
+                writtenMs = clock.stopwatchMs();
             }
         }
         search.releaseMemory();

@@ -164,7 +164,7 @@ public final class SearchStream implements StreamConnection.Body {
                 reportProgress(found, search);
             }
             write(out, found);
-            long reportedMs = services.clock().nowMs();
+            long reportedMs = services.clock().stopwatchMs();
             long writtenMs = reportedMs;
             Rejection rejection = null;
             while (rejection == null && !isStopped && !search.isEnded()) {
@@ -172,7 +172,7 @@ public final class SearchStream implements StreamConnection.Body {
                 if (rejection == null) {
                     rejection = search.step(found);
                 }
-                long nowMs = services.clock().nowMs();
+                long nowMs = services.clock().stopwatchMs();
                 boolean isReported = nowMs - reportedMs < PROGRESS_MS;
                 if (!isReported && !search.isEnded()) {
                     reportProgress(found, search);
@@ -182,7 +182,7 @@ public final class SearchStream implements StreamConnection.Body {
                 if (isWaiting || found.isFull() || found.size() >= RECORDS_WAIT_BYTES) {
                     search.releaseMemory();
                     write(out, found);
-                    writtenMs = services.clock().nowMs();
+                    writtenMs = services.clock().stopwatchMs();
                 }
             }
             earlier = earlier.plus(search.progress());

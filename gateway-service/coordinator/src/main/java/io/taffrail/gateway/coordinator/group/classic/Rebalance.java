@@ -33,14 +33,14 @@ final class Rebalance {
             endIfComplete(group, turn);
         } else {
             group.recentRebalances()
-                    .add(turn.nowMs(), trigger.cause(), trigger.client(), trigger.timeoutMs());
+                    .add(turn.now(), trigger.cause(), trigger.client(), trigger.timeoutMs());
             begin(group, trigger.description(), turn);
         }
     }
 
     private static void onMemberLost(ClassicGroup group, Trigger trigger, Turn<GroupEntry> turn) {
         group.recentRebalances()
-                .onMemberLost(turn.nowMs(), trigger.cause(), trigger.client(), trigger.timeoutMs());
+                .onMemberLost(turn.now(), trigger.cause(), trigger.client(), trigger.timeoutMs());
     }
 
     private void begin(ClassicGroup group, String reason, Turn<GroupEntry> turn) {

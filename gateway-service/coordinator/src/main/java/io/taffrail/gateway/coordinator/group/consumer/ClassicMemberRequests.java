@@ -146,7 +146,7 @@ final class ClassicMemberRequests {
                 .findFirst()
                 .ifPresent(first ->
                         group.recentRebalances()
-                                .add(turn.nowMs(), Cause.LEFT, first.subscription().clientId(), 0));
+                                .add(turn.now(), Cause.LEFT, first.subscription().clientId(), 0));
         removal.remove(group, List.copyOf(gone.values()), turn);
         turn.succeed(reply, List.copyOf(outcomes));
     }

@@ -79,7 +79,7 @@ final class GatewayMembers {
                     gone.getFirst().id(),
                     gone.getFirst().subscription().clientId());
             group.recentRebalances()
-                    .add(turn.nowMs(), Cause.LEFT, gone.getFirst().subscription().clientId(), 0);
+                    .add(turn.now(), Cause.LEFT, gone.getFirst().subscription().clientId(), 0);
             removal.remove(group, gone, turn);
         }
     }

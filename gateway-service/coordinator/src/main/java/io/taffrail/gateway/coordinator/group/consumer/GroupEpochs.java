@@ -67,7 +67,7 @@ final class GroupEpochs {
             long hash = TopicsHash.of(group.groupSubscriptions(), turn.image());
             if (mustBump || hash != group.topicsHash()) {
                 Cause cause = hasChanged ? Cause.JOINED : Cause.OTHER;
-                group.recentRebalances().add(turn.nowMs(), cause, "", 0);
+                group.recentRebalances().add(turn.now(), cause, "", 0);
                 bumpEpoch(group, hash, turn);
             }
         }

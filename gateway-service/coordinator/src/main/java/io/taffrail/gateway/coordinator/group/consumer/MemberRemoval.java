@@ -49,7 +49,7 @@ final class MemberRemoval {
             turn.cancel(new RevocationTimer(group.id(), member.id()));
         } else {
             group.recentRebalances()
-                    .add(turn.nowMs(), Cause.LEFT, member.subscription().clientId(), 0);
+                    .add(turn.now(), Cause.LEFT, member.subscription().clientId(), 0);
             remove(group, List.of(member), turn);
         }
         turn.succeed(

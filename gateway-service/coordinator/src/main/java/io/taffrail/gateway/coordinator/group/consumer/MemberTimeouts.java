@@ -105,7 +105,7 @@ final class MemberTimeouts {
             boolean isSilent = timer instanceof SessionTimer;
             group.recentRebalances()
                     .add(
-                            turn.nowMs(),
+                            turn.now(),
                             isSilent ? Cause.SESSION_TIMEOUT : Cause.REBALANCE_TIMEOUT,
                             member.subscription().clientId(),
                             isSilent

@@ -41,8 +41,7 @@ final class DirectoryRequestRules {
             case SurveyGroups survey ->
                     turn.succeed(call.replyTo(survey), GroupSurvey.of(groups, turn.image()));
             case SurveyRebalances survey ->
-                    turn.succeed(
-                            call.replyTo(survey), GroupSurvey.rebalances(groups, turn.nowMs()));
+                    turn.succeed(call.replyTo(survey), GroupSurvey.rebalances(groups, turn.now()));
             case DeleteGroup delete -> delete(delete, call.replyTo(delete), turn);
         }
     }

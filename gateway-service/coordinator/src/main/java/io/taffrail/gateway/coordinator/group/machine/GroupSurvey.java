@@ -7,6 +7,7 @@ import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.share.ShareGroup;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,12 +30,12 @@ final class GroupSurvey {
                 .toList();
     }
 
-    static List<GroupRebalances> rebalances(Groups groups, long nowMs) {
+    static List<GroupRebalances> rebalances(Groups groups, Moment now) {
         List<GroupRebalances> rebalances = new ArrayList<>();
         for (Group group : groups.all()) {
             GroupMembership membership = group.membership();
             GroupRebalances ofGroup =
-                    membership == null ? null : membership.recentRebalances().of(group.id(), nowMs);
+                    membership == null ? null : membership.recentRebalances().of(group.id(), now);
             if (ofGroup != null) {
                 rebalances.add(ofGroup);
             }
