@@ -32,7 +32,7 @@ export function webhooks([name, operation]) {
   return {
     webhooks: [
       webhook("billing", "active", null, 0),
-      webhook("shipping", "probing", "the endpoint returned status 503", 1_204),
+      webhook("shipping", "probing", "the endpoint returned status 503 (all requests are slowed down)", 1_204),
     ],
   };
 }

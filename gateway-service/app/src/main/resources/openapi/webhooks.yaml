@@ -83,7 +83,7 @@ components:
         concurrency: {type: integer, format: int32}
         secret_count: {type: integer, format: int32, description: 'The number of secrets with which requests are signed.'}
         gateway: {type: [integer, 'null'], format: int32}
-        state: {type: string, enum: [active, probing, paused, blocked, unknown]}
+        state: {type: string, enum: [active, probing, paused, blocked, unknown], description: 'A webhook is `probing` while it is slowed down by 429, 502 to 504 or failed connections.'}
         problem: {type: [string, 'null']}
         queue: {oneOf: [{$ref: '#/components/schemas/WorkQueue'}, {type: 'null'}]}
         secret: {type: string}

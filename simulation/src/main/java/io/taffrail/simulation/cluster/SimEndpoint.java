@@ -32,10 +32,10 @@ final class SimEndpoint {
         this.random = random;
         outageStartMs = nowMs + random.nextInt(6_000);
         outageEndMs = outageStartMs + random.nextInt(12_000);
-        outageStatus = List.of(NO_CONNECTION, 429, 502, 503).get(random.nextInt(4));
+        outageStatus = List.of(NO_CONNECTION, 429, 502, 503, 504).get(random.nextInt(5));
         badStartOffset = random.nextInt(60);
         badEndOffset = badStartOffset + 1 + random.nextInt(3);
-        badStatus = List.of(400, 422, 500, 502).get(random.nextInt(4));
+        badStatus = List.of(400, 404, 422, 500).get(random.nextInt(4));
         intervalMs = random.nextInt(3) == 0 ? 1 + random.nextInt(5) : 0;
         limitStatus = random.nextBoolean() ? 429 : 503;
     }

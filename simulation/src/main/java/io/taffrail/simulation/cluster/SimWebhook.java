@@ -6,7 +6,6 @@ import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.gateway.delivery.Dispatcher;
 import io.taffrail.gateway.delivery.Message;
@@ -15,6 +14,7 @@ import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.runtime.Retries;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCommand.Item;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +92,7 @@ final class SimWebhook implements QueueSimulation.Worker {
 
     @Override
     public CompletableFuture<QueueResult> describe() {
-        // The caller polls, and draining takes several age limits.
+        // The caller polls, and draining waits for the retry delays.
         var process = new SimProcess(world.scheduler());
         var due = new CompletableFuture<QueueCommand>();
         process.after(
@@ -213,11 +212,6 @@ final class SimWebhook implements QueueSimulation.Worker {
         @Override
         public Retries retries() {
             return new Retries(50, 1_000, ledger.deliveryLimit());
-        }
-
-        @Override
-        public Message testMessage() {
-            return Message.test(ClusterChecker.TOPIC, new UUID(0, random.nextLong()), nowMs());
         }
 
         @Override

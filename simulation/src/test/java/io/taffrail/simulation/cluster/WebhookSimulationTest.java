@@ -36,8 +36,8 @@ class WebhookSimulationTest {
     @Tag("slow")
     @CsvSource({
         "an error status counts as a delivery, AttemptOutcome, ofStatus, FIRST_CONSTANT",
-        "there is no age limit, AgeLimit, isCheckDue, NOTHING",
-        "a record is rejected without a check, AgeLimit, followsAcceptedCheck, TRUE",
+        "an outage spends attempts, ResultKind, isUnavailable, NOTHING",
+        "a failing record counts as an outage, ResultKind, isUnavailable, TRUE",
         "a request outlasts its lock, Dispatcher, returnExpiring, NOTHING",
     })
     void findsPlantedBugs(String what, String className, String method, Behaviour behaviour)

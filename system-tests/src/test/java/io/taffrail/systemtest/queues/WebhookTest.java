@@ -251,7 +251,7 @@ class WebhookTest {
         create("poison", QUICK);
 
         awaitField("poison", "/queue/accepted", 1);
-        assertThat(values("poison")).containsExactly("bad", "bad", "bad", "next");
+        assertThat(values("poison")).containsExactly("bad", "bad", "next");
         assertThat(get("/topics/dlq.webhooks/records?from=earliest").toString())
                 .contains(group("poison"), "status 500");
 
@@ -279,6 +279,22 @@ class WebhookTest {
     }
 
     @Test
+    void withoutALimitOfItsOwnOnlyAServerErrorGetsMoreThanTenAttempts() {
+        topic("extended", "500", "404");
+        receiver.on(
+                "extended",
+                (request, exchange) ->
+                        status(Integer.parseInt(request.value())).respond(request, exchange));
+        create("extended", ",'configs':{'share.retry.backoff.ms':0}");
+
+        awaitField("extended", "/queue/dead_lettered", 2);
+        assertThat(values("extended")).filteredOn("404"::equals).hasSize(10);
+        assertThat(values("extended")).filteredOn("500"::equals).hasSize(100);
+        assertThat(get(hook("extended")).get("state").asString()).isEqualTo("active");
+        assertThat(get(hook("extended")).get("problem").asString()).contains("500", "offset 0");
+    }
+
+    @Test
     void anOutageDeadLettersNothing() throws Exception {
         topic("outage", IntStream.range(0, 10).mapToObj(i -> "v" + i).toArray(String[]::new));
         stoppable.close();
@@ -290,7 +306,7 @@ class WebhookTest {
         assertThat(get(hook("outage") + "/attempts").at("/attempts/0/outcome").asString())
                 .isEqualTo("unreachable");
 
-        stoppable.on("outage", status(500));
+        stoppable.on("outage", status(502));
         stoppable.start();
         eventually(() -> assertThat(stoppable.requests("outage")).hasSizeGreaterThan(3));
         stoppable.on("outage", status(200));

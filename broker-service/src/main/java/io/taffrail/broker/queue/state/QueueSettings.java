@@ -4,6 +4,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.kernel.runtime.Retries;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public record QueueSettings(
                 !configs.groupValue(group, GroupConfigs.key(ShareConfigs.OFFSET_RESET)).isDefault();
         return new QueueSettings(
                 ShareConfigs.value(configs, group, ShareConfigs.LOCK_DURATION),
-                ShareConfigs.value(configs, group, ShareConfigs.DELIVERY_LIMIT),
+                Retries.of(configs, group).extendedAttemptsMax(),
                 ShareConfigs.value(configs, group, ShareConfigs.MAX_LOCKS),
                 Integer.parseInt(value.apply(ShareConfigs.MAX_WAITING_RECORDS)),
                 hasReset ? value.apply(ShareConfigs.OFFSET_RESET) : null,

@@ -25,7 +25,7 @@ public record Webhook(
     /** Refers to the topic by name, so a webhook outlives its topic, as an ACL does. */
     public record Id(String topic, String name) implements Comparable<Id> {
 
-        private static final String GROUP_PREFIX = "webhook:";
+        public static final String GROUP_PREFIX = "webhook:";
 
         /** The share group of the webhook's queue. Neither name can contain a colon. */
         public String group() {

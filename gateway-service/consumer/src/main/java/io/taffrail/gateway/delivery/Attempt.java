@@ -23,10 +23,6 @@ public record Attempt(
         String response,
         long retryAfterMs) {
 
-    boolean hasStatus(int code) {
-        return status != null && status == code;
-    }
-
     /** Why it failed, without anything that the endpoint wrote. */
     public String problem() {
         return Objects.requireNonNullElse(error, "the endpoint returned status " + status);

@@ -6,10 +6,10 @@ import java.util.Locale;
 public enum AttemptOutcome {
     DELIVERED,
 
-    /** An error response, which either the record or the endpoint can cause. */
+    /** Any other status. */
     FAILED,
 
-    /** No response from the application. That is rarely the record's fault. */
+    /** 502 to 504, or no response to a request that was sent. */
     OVERLOADED,
 
     THROTTLED,

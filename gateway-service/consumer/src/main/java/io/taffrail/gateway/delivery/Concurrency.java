@@ -30,10 +30,6 @@ final class Concurrency {
         this.limit = Math.min(max, AT_START);
     }
 
-    int max() {
-        return max;
-    }
-
     int limit() {
         return limit;
     }
@@ -57,23 +53,21 @@ final class Concurrency {
         }
     }
 
+    /** Requests that fail together halve the limit once. */
+    void halve(Request request) {
+        limit = Math.clamp(request.limit() / 2, 1, limit);
+    }
+
     /**
-     * Requests that fail together halve the limit once. A single probe does not test it.
-     *
-     * @param wasOvertaken whether a later request was delivered
+     * @param wasOvertaken whether a later request was processed
      */
-    void onOverload(Request request, Attempt attempt, boolean wasOvertaken) {
-        if (request.limit() > 1) {
-            limit = Math.min(limit, request.limit() / 2);
-        }
+    void onTimeout(Request request, boolean wasOvertaken) {
         // A queue at the receiver also delays the requests that just make it.
         boolean hasHungAlone =
                 (wasOvertaken || request.inFlight() == 1)
                         && slowDeliveryAge == DELIVERIES_PER_TIMEOUT;
-        if (attempt.outcome() == AttemptOutcome.OVERLOADED
-                && !hasHungAlone
-                && attempt.status() == null
-                && attempt.durationNs() > durationNsMax) {
+        if (!hasHungAlone) {
+            halve(request);
             // A receiver that works in parallel has occasional timeouts too.
             deliveriesOwed =
                     ++timeoutsInARow > 2

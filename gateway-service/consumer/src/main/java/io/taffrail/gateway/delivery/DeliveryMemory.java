@@ -83,13 +83,6 @@ public final class DeliveryMemory {
             }
         }
 
-        /** For memory that is held indefinitely, and so must not come from the shared half. */
-        @Nullable Reservation takeDedicated(long bytes) {
-            synchronized (DeliveryMemory.this) {
-                return fitsDedicatedPart(bytes) ? takeAnyway(bytes) : null;
-            }
-        }
-
         Reservation takeAnyway(long bytes) {
             synchronized (DeliveryMemory.this) {
                 boolean isShared = !fitsDedicatedPart(bytes);

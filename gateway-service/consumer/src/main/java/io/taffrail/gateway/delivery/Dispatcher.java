@@ -3,8 +3,8 @@ package io.taffrail.gateway.delivery;
 import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.delivery.DeliveryMemory.Priority;
 import io.taffrail.gateway.delivery.DeliveryMemory.Reservation;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
+import io.taffrail.kernel.runtime.Retries;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Dispatcher {
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final int REPEATED_BYTES_MAX = 64 * 1024;
     private static final Settlement POSTPONE = new Settlement(Action.RETURN, 250);
 
     /** The endpoint, the queue and the clock. No method blocks. */
@@ -31,15 +30,11 @@ public final class Dispatcher {
 
         Retries retries();
 
-        Message testMessage();
-
         /** Passes the result later, on the dispatcher's thread. */
         void send(Message message, Consumer<Attempt> onResult);
 
         void settle(Job job, Settlement verdict, @Nullable String reason);
     }
-
-    private record Retained(Message message, Reservation memory) {}
 
     private final DeliveryPolicy policy;
     private final long startWithinMs;
@@ -47,7 +42,6 @@ public final class Dispatcher {
     private final Ports ports;
     private final Deque<WebhookDelivery> waiting = new ArrayDeque<>();
     private final Map<WebhookRecordId, WebhookDelivery> inFlight = new HashMap<>();
-    private @Nullable Retained lastDelivered;
     private boolean hasFailedSlowly;
 
     /**
@@ -67,8 +61,8 @@ public final class Dispatcher {
         this.ports = ports;
     }
 
-    public boolean isProbing() {
-        return policy.isProbing();
+    public boolean isSlowed() {
+        return policy.isSlowed();
     }
 
     /** No record is sent before this time. */
@@ -96,9 +90,6 @@ public final class Dispatcher {
     public void dispatch() {
         returnExpiring();
         long nowMs = ports.nowMs();
-        if (policy.startCheck(nowMs)) {
-            check();
-        }
         while (!waiting.isEmpty() && policy.mayStart(nowMs)) {
             // One request always starts, or bodies that fill the memory would never be sent.
             Reservation connection =
@@ -132,16 +123,6 @@ public final class Dispatcher {
         inFlight.values().forEach(delivery -> settle(delivery, Settlement.RETURN, null));
     }
 
-    private void check() {
-        Reservation connection = memory.takeAnyway(DeliveryMemory.REQUEST_BYTES);
-        ports.send(
-                lastDelivered == null ? ports.testMessage() : lastDelivered.message,
-                attempt -> {
-                    memory.release(connection);
-                    policy.finishCheck(attempt.outcome(), attempt.retryAfterMs(), ports.nowMs());
-                });
-    }
-
     private void send(WebhookDelivery delivery, Reservation connection) {
         if (isInFlight(delivery)) {
             // A new leader has delivered it again, and its key must wait for the first request.
@@ -149,7 +130,7 @@ public final class Dispatcher {
             settle(delivery, POSTPONE, null);
             return;
         }
-        var request = policy.start(delivery.record(), delivery.job().deliveryCount());
+        var request = policy.start(delivery.job().deliveryCount(), ports.nowMs());
         inFlight.put(delivery.record(), delivery);
         ports.send(
                 delivery.message(),
@@ -170,21 +151,6 @@ public final class Dispatcher {
         boolean isRejected = verdict.action() == Action.REJECT;
         settle(delivery, verdict, isRejected ? attempt.problem() : null);
         hasFailedSlowly = !isDelivered && attempt.durationNs() >= SLOW_NS;
-        if (isDelivered) {
-            retain(delivery);
-        }
-    }
-
-    /**
-     * A check may repeat only the last record: an earlier one could follow a later one of its key.
-     */
-    private void retain(WebhookDelivery delivery) {
-        if (lastDelivered != null) {
-            memory.release(lastDelivered.memory);
-        }
-        long bytes = delivery.memory().bytes();
-        Reservation reserved = bytes <= REPEATED_BYTES_MAX ? memory.takeDedicated(bytes) : null;
-        lastDelivered = reserved == null ? null : new Retained(delivery.message(), reserved);
     }
 
     private void settle(WebhookDelivery delivery, Settlement verdict, @Nullable String reason) {

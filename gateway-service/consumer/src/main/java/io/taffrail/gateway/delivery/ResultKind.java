@@ -1,30 +1,41 @@
 package io.taffrail.gateway.delivery;
 
-/** The rows of the delivery policy: what a result shows about its record and its endpoint. */
+/** The rows of the delivery policy. A result's row never depends on other results. */
 enum ResultKind {
     DELIVERED,
-
-    /** The endpoint rejects this record, which it may also do during an outage. */
-    INVALID_RECORD,
 
     /** The endpoint takes no records now. */
     UNAVAILABLE,
 
-    /** The application did not respond. It is down or slow, or this record has crashed it. */
-    NO_RESPONSE,
+    /** A 5xx status, which the next deployment of the receiver may fix. */
+    SERVER_ERROR,
 
-    /** The application responded with an error that can have either cause. */
-    OTHER_ERROR;
+    TIMEOUT,
 
-    static ResultKind of(Attempt attempt) {
+    /** Any other status. */
+    REJECTED;
+
+    static ResultKind of(Attempt attempt, long timeoutMs) {
+        Integer status = attempt.status();
+        if (attempt.outcome() == AttemptOutcome.DELIVERED) {
+            return DELIVERED;
+        }
+        if (isUnavailable(attempt, timeoutMs)) {
+            return UNAVAILABLE;
+        }
+        if (status == null) {
+            return TIMEOUT;
+        }
+        return status / 100 == 5 ? SERVER_ERROR : REJECTED;
+    }
+
+    private static boolean isUnavailable(Attempt attempt, long timeoutMs) {
         return switch (attempt.outcome()) {
-            case DELIVERED -> DELIVERED;
-            case THROTTLED, GONE, UNREACHABLE -> UNAVAILABLE;
-            case OVERLOADED -> attempt.hasStatus(503) ? UNAVAILABLE : NO_RESPONSE;
-            case FAILED ->
-                    attempt.hasStatus(400) || attempt.hasStatus(413) || attempt.hasStatus(422)
-                            ? INVALID_RECORD
-                            : OTHER_ERROR;
+            case THROTTLED, GONE, UNREACHABLE -> true;
+            // Without a status, only a broken connection ends a request before its timeout.
+            case OVERLOADED ->
+                    attempt.status() != null || attempt.durationNs() < timeoutMs * 1_000_000;
+            case DELIVERED, FAILED -> false;
         };
     }
 }

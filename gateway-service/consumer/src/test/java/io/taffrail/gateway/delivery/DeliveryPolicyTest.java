@@ -3,8 +3,9 @@ package io.taffrail.gateway.delivery;
 import static io.taffrail.gateway.delivery.SimulatedWebhook.NO_CONNECTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
+import io.taffrail.kernel.runtime.Retries;
+import io.taffrail.protocol.wire.QueueCommand.Action;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -16,11 +17,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class DeliveryPolicyTest {
 
     private static final int SEEDS = 100;
+    private static final long HOUR_MS = 3_600_000;
     private static final Retries RETRIES = new Retries(1_000, 60_000, 5);
     private static final List<Integer> UNAVAILABLE = List.of(429, 502, 503, 504, NO_CONNECTION);
 
@@ -58,50 +63,29 @@ class DeliveryPolicyTest {
     }
 
     @Test
-    void anOutageOfAnyKindSpendsNoAttemptsAndSendsFewRequests() {
+    void anUnavailableEndpointSpendsNoAttemptsAndGetsFewRequests() {
         forSeeds(random -> {
             var webhook = new SimulatedWebhook(random, 5_000, 2 + random.nextInt(200));
-            List<Integer> kinds = random.nextBoolean() ? FAILURES : List.of(any(random, FAILURES));
+            List<Integer> kinds =
+                    random.nextBoolean() ? UNAVAILABLE : List.of(any(random, UNAVAILABLE));
             long outageMs = 1_000 + random.nextInt(3_600_000);
             webhook.runFor(random.nextInt(500), _ -> 204);
             int before = webhook.requestTimes.size();
 
             webhook.runFor(outageMs, _ -> any(random, kinds));
 
-            assertThat(webhook.policy.isProbing()).isTrue();
+            assertThat(webhook.policy.isSlowed()).isTrue();
             assertThat((long) webhook.requestTimes.size() - before)
                     .isLessThan(outageMs / 2_000 + 2L * webhook.concurrency + 12);
-            assertThat(webhook.checks).isLessThanOrEqualTo(outageMs / webhook.retries.ageLimitMs());
             webhook.runToEnd(_ -> 204);
             assertThat(webhook.attemptsSpent).isZero();
         });
     }
 
     @Test
-    void anOutageWithErrorsSpendsNoAttemptsAndRetriesEachRecordRarely() {
-        forSeeds(random -> {
-            int keys = 2 + random.nextInt(200);
-            var webhook = new SimulatedWebhook(random, 5_000, keys);
-            List<Integer> kinds =
-                    random.nextBoolean()
-                            ? List.of(500)
-                            : List.of(404, 429, 500, 502, NO_CONNECTION);
-            webhook.runFor(random.nextInt(500), _ -> 204);
-            int before = webhook.requestTimes.size();
-            long outageMs = 1_000 + random.nextInt(3_600_000);
-            webhook.runFor(outageMs, _ -> any(random, kinds));
-
-            assertThat(webhook.policy.isProbing()).isTrue();
-            assertThat(webhook.requestTimes.size() - before).isLessThan(40 * keys);
-            webhook.runToEnd(_ -> 204);
-            assertThat(webhook.attemptsSpent).isZero();
-        });
-    }
-
-    @Test
-    void steadyTrafficDoesNotFloodAnEndpointThatReturnsErrors() {
+    void steadyTrafficDoesNotFloodAnUnavailableEndpoint() {
         forRates((random, intervalMs) -> {
-            for (int status : List.of(401, 500)) {
+            for (int status : List.of(429, 502)) {
                 var webhook = SimulatedWebhook.steady(random, 30_000, intervalMs, 5);
                 webhook.runFor(100L * intervalMs, _ -> 204);
                 int before = webhook.requestTimes.size();
@@ -124,7 +108,7 @@ class DeliveryPolicyTest {
             long[] lagMsMax = {0};
 
             webhook.runFor(
-                    (long) records * intervalMs + webhook.retries.ageLimitMs() + 60_000,
+                    (long) records * intervalMs + 2_555_000 + 60_000,
                     record -> {
                         if (record % 10 == 5) {
                             return 400;
@@ -146,7 +130,7 @@ class DeliveryPolicyTest {
             for (int every : List.of(2, 10, 100)) {
                 var webhook = SimulatedWebhook.steady(random, 20_000, intervalMs, 5);
                 IntPredicate isBad = record -> record % every == 1;
-                int status = any(random, List.of(401, 500, 502));
+                int status = any(random, UNAVAILABLE);
                 int[] errors = {0};
                 webhook.runFor(100L * intervalMs, record -> isBad.test(record) ? 400 : 204);
 
@@ -157,9 +141,7 @@ class DeliveryPolicyTest {
                             return isBad.test(record) ? 400 : status;
                         });
 
-                // At a low rate, the first record fails alone, which looks like a bad record.
-                assertThat(webhook.blamed.stream().filter(record -> !isBad.test(record)))
-                        .hasSizeLessThanOrEqualTo(intervalMs > 5_000 ? 1 : 0);
+                assertThat(webhook.blamed).allMatch(isBad::test);
                 assertThat(webhook.deadLettered).allMatch(isBad::test);
                 assertThat(errors[0]).as("errors in 4 hours").isLessThan(2 * 4 * 3_600);
             }
@@ -219,7 +201,6 @@ class DeliveryPolicyTest {
             SimulatedWebhook webhook, int good, IntPredicate isGood, int badStatus) {
         long[] timesMs = new long[10];
         int[] sent = {0};
-        webhook.responseMs = () -> 50;
         while (sent[0] < good) {
             webhook.runFor(
                     10_000,
@@ -235,7 +216,7 @@ class DeliveryPolicyTest {
     }
 
     @Test
-    void goodRecordsKeepHalfOfTheirRateBesideInvalidOnes() {
+    void goodRecordsKeepHalfOfTheirRateBesideFailingOnes() {
         forSeeds(random -> {
             int bad = badCount(random);
             int good = 5_000;
@@ -247,16 +228,14 @@ class DeliveryPolicyTest {
                             record < start
                                     || (record - start) % step > 0
                                     || (record - start) / step >= bad;
-            int status = any(random, List.of(400, 413, 422));
+            int status = any(random, List.of(400, 404, 422, 500));
             long seed = random.nextLong();
 
-            long[] undisturbedMs =
-                    progress(
-                            new SimulatedWebhook(new Random(seed), records, records),
-                            good,
-                            isGood,
-                            204);
+            var undisturbed = new SimulatedWebhook(new Random(seed), records, records);
             var webhook = new SimulatedWebhook(new Random(seed), records, records);
+            undisturbed.responseMs = () -> 50;
+            webhook.responseMs = () -> 50;
+            long[] undisturbedMs = progress(undisturbed, good, isGood, 204);
             long[] actualMs = progress(webhook, good, isGood, status);
 
             for (int tenth = 0; tenth < 10; tenth++) {
@@ -289,7 +268,7 @@ class DeliveryPolicyTest {
             int outageStatus = any(random, UNAVAILABLE);
 
             webhook.runFor(random.nextInt(60_000), limited);
-            webhook.runFor(random.nextLong(2 * webhook.retries.ageLimitMs()), _ -> outageStatus);
+            webhook.runFor(random.nextLong(2 * HOUR_MS), _ -> outageStatus);
             webhook.runFor(120_000, limited);
 
             assertThat(webhook.deadLettered).allMatch(isBad::test);
@@ -301,7 +280,7 @@ class DeliveryPolicyTest {
         forSeeds(random -> {
             int bad = badCount(random);
             int good = 1_000;
-            var webhook = new SimulatedWebhook(random, bad + good, bad + good);
+            var webhook = SimulatedWebhook.steady(random, bad + good, 0, 1);
             int serviceMs = any(random, List.of(20, 300, 500, 1_000, 2_000, 4_000, 8_000));
             long[] busyUntilMs = {0};
             // It also processes the requests that have timed out.
@@ -501,22 +480,43 @@ class DeliveryPolicyTest {
         });
     }
 
-    @Test
-    void probesGetPastASeriesOfRecordsThatCauseErrors() {
-        forSeeds(random -> {
-            for (int bad : List.of(badCount(random), any(random, List.of(1_000, 10_000)))) {
-                var webhook = new SimulatedWebhook(random, bad + 100, bad + 100);
-                for (int minute = 0; minute < 60 && webhook.accepted.size() < 100; minute++) {
-                    webhook.runFor(60_000, record -> record >= 0 && record < bad ? 500 : 204);
-                }
+    /** A backlog saturates the webhook, and 10,000 of its records fail, or 1,000 at 1%. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10, 30, 50, 70, 90})
+    void otherKeysKeepHalfOfTheirRateWhileAPercentageFails(int percent) {
+        forSeeds(
+                1,
+                random -> {
+                    int records = Math.min(100_000, 10_000 * 100 / percent);
+                    int[] draws = random.ints(records, 0, 100).toArray();
+                    IntPredicate isGood = record -> draws[record] >= percent;
+                    int good = (int) IntStream.range(0, records).filter(isGood).count();
+                    for (int responseMs : List.of(5, 50, 1_000)) {
+                        long[] undisturbedMs =
+                                progress(
+                                        SimulatedWebhook.steady(random, records, 0, responseMs),
+                                        good,
+                                        isGood,
+                                        204);
+                        long[] actualMs =
+                                progress(
+                                        SimulatedWebhook.steady(random, records, 0, responseMs),
+                                        good,
+                                        isGood,
+                                        500);
 
-                assertThat(webhook.accepted.size()).as("accepted behind %d", bad).isEqualTo(100);
-            }
-        });
+                        for (int tenth = 0; tenth < 10; tenth++) {
+
+                            assertThat(actualMs[tenth])
+                                    .as("tenth %d at %d ms", tenth, responseMs)
+                                    .isLessThanOrEqualTo(2 * undisturbedMs[tenth]);
+                        }
+                    }
+                });
     }
 
     @Test
-    void theRetriesOfASeriesOfErrorsDoNotStopTheWebhookAgain() {
+    void theRetriesOfASeriesOfErrorsDoNotDelayOtherKeys() {
         forSeeds(
                 5,
                 random -> {
@@ -524,19 +524,16 @@ class DeliveryPolicyTest {
                     var webhook = SimulatedWebhook.steady(random, 110_000, 100, 200);
                     long[] lagMsMax = {0};
                     webhook.runFor(
-                            11_000_000,
+                            26 * HOUR_MS,
                             record -> {
                                 if (record >= 100 && record < 100 + bad) {
                                     return 500;
                                 }
-                                if (record >= 36_000) {
-                                    lagMsMax[0] =
-                                            Math.max(lagMsMax[0], webhook.nowMs - record * 100L);
-                                }
+                                lagMsMax[0] = Math.max(lagMsMax[0], webhook.nowMs - record * 100L);
                                 return 204;
                             });
 
-                    assertThat(lagMsMax[0]).as("lag after the first hour").isLessThan(10_000);
+                    assertThat(lagMsMax[0]).isLessThan(10_000);
                     assertThat(webhook.deadLettered.size()).isEqualTo(bad);
                     assertThat(webhook.accepted.size()).isGreaterThan(109_990 - bad);
                 });
@@ -584,7 +581,7 @@ class DeliveryPolicyTest {
                             IntStream.rangeClosed(first, first + random.nextInt(10))
                                     .boxed()
                                     .toList());
-            int failure = any(random, List.of(500, 502));
+            int failure = any(random, List.of(404, 500));
 
             webhook.runToEnd(record -> bad.contains(record) ? failure : 204);
 
@@ -593,36 +590,31 @@ class DeliveryPolicyTest {
     }
 
     @Test
-    void anEndpointThatAcceptsOnlyChecksCostsOneRecordPerAgeLimit() {
-        forSeeds(random -> {
-            for (int status : List.of(500, 502)) {
-                var webhook = new SimulatedWebhook(random, 100, 1 + random.nextInt(100));
-
-                webhook.runFor(
-                        5 * webhook.retries.ageLimitMs(),
-                        record -> record == SimulatedWebhook.CHECK ? 204 : status);
-
-                assertThat(webhook.deadLettered).as("after %d", status).hasSizeLessThan(5);
-            }
-        });
+    void aLimitOfTheWebhookAlsoAppliesToServerErrors() {
+        assertThat(new Retries(5_000, 3_600_000, 9).forWebhook().extendedAttemptsMax())
+                .isEqualTo(9);
+        assertThat(new Retries(5_000, 60_000, 10).forWebhook().extendedAttemptsMax()).isEqualTo(10);
     }
 
     @Test
-    void theAgeLimitIsTheSumOfTheRetryDelays() {
-        assertThat(new Retries(5_000, 3_600_000, 10).ageLimitMs()).isEqualTo(2_555_000);
-        assertThat(new Retries(5_000, 8_000, 4).ageLimitMs()).isEqualTo(21_000);
-        assertThat(new Retries(0, 0, 2).ageLimitMs()).isEqualTo(5_000);
+    void aBadDeploymentOfADayNeedsNoRedrive() {
+        var webhook = SimulatedWebhook.steady(new Random(1), 10_000, 100, 50);
+
+        webhook.runFor(24 * HOUR_MS, _ -> 500);
+        webhook.runFor(HOUR_MS + 60_000, _ -> 204);
+
+        assertThat(webhook.accepted.size()).isEqualTo(10_000);
     }
 
-    @Test
-    void anOutageOfASingleKeyCostsAtMostOneRecord() {
-        forSeeds(random -> {
-            var webhook = new SimulatedWebhook(random, 100, 1);
+    @ParameterizedTest
+    @CsvSource({"500, 34, 1465", "404, 10, 42"})
+    void aRecordIsDeadLetteredAfterItsLastAttempt(int status, int attempts, long minutes) {
+        var webhook = SimulatedWebhook.steady(new Random(1), 1, 0, 50);
 
-            webhook.runFor(24 * 3_600_000, _ -> 500);
+        webhook.runToEnd(_ -> status);
 
-            assertThat(webhook.deadLettered).hasSizeLessThanOrEqualTo(1);
-        });
+        assertThat(webhook.requestTimes).hasSize(attempts);
+        assertThat(webhook.nowMs / 60_000).isEqualTo(minutes);
     }
 
     @Test
@@ -653,41 +645,54 @@ class DeliveryPolicyTest {
         });
     }
 
-    @Test
-    void moreBadRecordsThanAreRememberedStillSpendAttempts() {
-        var webhook = new SimulatedWebhook(new Random(1), 20_000, 20_000);
-
-        webhook.runFor(3_600_000, record -> record % 4 == 0 ? 500 : 204);
-
-        assertThat(webhook.accepted).hasSize(15_000);
-        assertThat(webhook.deadLettered).hasSizeGreaterThan(3_500);
-    }
-
-    private Settlement send(int offset, int status, long retryAfterMs) {
+    private Settlement send(int status, long retryAfterMs) {
         return policy.finish(
-                policy.start(new WebhookRecordId(0, offset), 1),
-                SimulatedWebhook.attempt(status, 1, retryAfterMs),
-                RETRIES,
-                0);
+                policy.start(1, 0), SimulatedWebhook.attempt(status, 1, retryAfterMs), RETRIES, 0);
     }
 
     @Test
-    void aRecordThatTimesOutSpendsAnAttemptOnlyAfterAnotherSuccess() {
-        assertThat(send(0, 502, 0)).isNotEqualTo(Settlement.RELEASE);
-        send(1, 204, 0);
+    void theStatusAloneDecidesWhateverCameBefore() {
+        var random = new Random(1);
+        for (int i = 0; i < 10_000; i++) {
+            send(any(random, List.of(204, 400, 500, 503, NO_CONNECTION)), 0);
+            int status = random.nextInt(300, 600);
+            boolean slows = status == 410 || UNAVAILABLE.contains(status);
 
-        assertThat(send(0, 502, 0)).isEqualTo(Settlement.RELEASE);
-        assertThat(send(0, 502, 0)).isNotEqualTo(Settlement.RELEASE);
+            assertThat(send(status, 0).action())
+                    .as("after %d", status)
+                    .isEqualTo(slows ? Action.RETURN : Action.RELEASE);
+            assertThat(policy.isSlowed()).as("slowed after %d", status).isEqualTo(slows);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15000, RELEASE", "20, RETURN"})
+    void aTimeoutSpendsAnAttemptAndABrokenConnectionDoesNot(long durationMs, Action action) {
+        var attempt =
+                new Attempt(
+                        "id",
+                        null,
+                        0,
+                        durationMs * 1_000_000,
+                        AttemptOutcome.OVERLOADED,
+                        null,
+                        "no response",
+                        "",
+                        0);
+
+        assertThat(policy.finish(policy.start(1, 0), attempt, RETRIES, 0).action())
+                .isEqualTo(action);
     }
 
     @Test
     void successesRaiseTheConcurrencyAndOverloadHalvesIt() {
-        IntStream.range(0, 100).forEach(offset -> send(offset, 204, 0));
-        send(100, 502, 0);
+        IntStream.range(0, 100).forEach(_ -> send(204, 0));
+        send(502, 0);
 
         int started = 0;
-        while (policy.mayStart(0)) {
-            policy.start(new WebhookRecordId(1, started++), 1);
+        while (policy.mayStart(policy.notBeforeMs())) {
+            policy.start(1, 0);
+            started++;
         }
 
         assertThat(started).isEqualTo(16);
@@ -695,11 +700,11 @@ class DeliveryPolicyTest {
 
     @Test
     void retryAfterHoldsAllRequestsUpToALimit() {
-        send(0, 429, Long.MAX_VALUE);
+        send(429, Long.MAX_VALUE);
 
         assertThat(policy.mayStart(DeliveryPolicy.DELAY_MS_MAX - 1)).isFalse();
         assertThat(policy.wanted(0, DeliveryPolicy.DELAY_MS_MAX - 1)).isZero();
-        assertThat(policy.wanted(0, DeliveryPolicy.DELAY_MS_MAX)).isOne();
+        assertThat(policy.wanted(0, DeliveryPolicy.DELAY_MS_MAX)).isEqualTo(2);
     }
 
     @Test

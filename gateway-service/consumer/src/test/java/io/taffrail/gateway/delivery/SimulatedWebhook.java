@@ -1,10 +1,12 @@
 package io.taffrail.gateway.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.taffrail.gateway.delivery.DeliveryPolicy.Request;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
+import io.taffrail.kernel.runtime.Retries;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,9 +21,6 @@ import java.util.function.LongSupplier;
 
 /** A policy between a queue and an endpoint, in virtual time. */
 final class SimulatedWebhook {
-
-    /** What the endpoint receives for a check. */
-    static final int CHECK = -1;
 
     /** Instead of a status. */
     static final int NO_CONNECTION = 0;
@@ -40,7 +39,6 @@ final class SimulatedWebhook {
     final List<Long> requestTimes = new ArrayList<>();
     final Set<Integer> blamed = new HashSet<>();
     int attemptsSpent;
-    long checks;
     long nowMs;
 
     /** How long the endpoint takes for a request that starts now. */
@@ -52,7 +50,6 @@ final class SimulatedWebhook {
     private final int[] deliveryCounts;
     private final int keys;
     private int inFlight;
-    private boolean isCheckAccepted;
 
     /**
      * @param keys record n has the key n modulo this, and waits for the previous record of its key
@@ -86,7 +83,7 @@ final class SimulatedWebhook {
     static SimulatedWebhook steady(Random random, int records, long intervalMs, long responseMs) {
         var webhook =
                 new SimulatedWebhook(
-                        random, records, records, 32, new Retries(5_000, 3_600_000, 10));
+                        random, records, records, 32, Retries.WEBHOOK_DEFAULTS.forWebhook());
         webhook.responseMs = () -> random.nextLong(responseMs * 9 / 10, responseMs * 11 / 10 + 1);
         webhook.ready.clear();
         for (int record = 0; record < records; record++) {
@@ -107,9 +104,6 @@ final class SimulatedWebhook {
     void runFor(long durationMs, IntUnaryOperator endpoint) {
         long endMs = nowMs + durationMs;
         while (nowMs < endMs && unfinished() > 0) {
-            if (policy.startCheck(nowMs)) {
-                check(attempt(endpoint.applyAsInt(CHECK), responseMs.getAsLong(), 0));
-            }
             while (!ready.isEmpty() && policy.mayStart(nowMs)) {
                 send(ready.removeFirst(), endpoint);
             }
@@ -121,20 +115,9 @@ final class SimulatedWebhook {
         }
     }
 
-    private void check(Attempt attempt) {
-        AttemptOutcome outcome = attempt.outcome();
-        assertThat(inFlight).isZero();
-        checks++;
-        isCheckAccepted = outcome == AttemptOutcome.DELIVERED;
-        events.add(
-                new Event(
-                        nowMs + attempt.durationNs() / 1_000_000,
-                        () -> policy.finishCheck(outcome, 0, nowMs)));
-    }
-
     private void send(int record, IntUnaryOperator endpoint) {
-        assertThat(++inFlight).isLessThanOrEqualTo(concurrency);
-        Request request = policy.start(new WebhookRecordId(0, record), ++deliveryCounts[record]);
+        assertTrue(++inFlight <= concurrency, "requests stay within the concurrency");
+        Request request = policy.start(++deliveryCounts[record], nowMs);
         Attempt attempt = attempt(endpoint.applyAsInt(record), responseMs.getAsLong(), 0);
         requestTimes.add(nowMs);
         events.add(
@@ -184,16 +167,12 @@ final class SimulatedWebhook {
         inFlight--;
         AttemptOutcome outcome = attempt.outcome();
         Settlement verdict = policy.finish(request, attempt, retries, nowMs);
-        assertThat(verdict.action() == Action.ACCEPT)
-                .as("accepted after %s", outcome)
-                .isEqualTo(outcome == AttemptOutcome.DELIVERED);
+        assertEquals(outcome == AttemptOutcome.DELIVERED, verdict.action() == Action.ACCEPT);
         switch (verdict.action()) {
             case ACCEPT -> complete(record, accepted);
             case REJECT -> {
-                if (deliveryCounts[record] != retries.attemptsMax()) {
-                    assertThat(isCheckAccepted).as("an early rejection follows a check").isTrue();
-                    isCheckAccepted = false;
-                }
+                assertThat(deliveryCounts[record])
+                        .isBetween(retries.attemptsMax(), retries.extendedAttemptsMax());
                 attemptsSpent++;
                 blamed.add(record);
                 complete(record, deadLettered);

@@ -4,7 +4,6 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.CallerPermissions;
 import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.access.ReadPermission;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
 import io.taffrail.gateway.webhook.WebhookStatus.State;
 import io.taffrail.kernel.access.Creator;
 import io.taffrail.kernel.access.Creator.Unauthenticated;
@@ -14,6 +13,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Retries;
 import java.net.URI;
 import java.util.List;
 import java.util.function.Supplier;
@@ -59,13 +59,7 @@ final class Conditions {
         String group = webhook.id().group();
         return new Derived(
                 image,
-                new Retries(
-                        Long.parseLong(
-                                ShareConfigs.value(configs, group, ShareConfigs.RETRY_BACKOFF_MS)),
-                        Long.parseLong(
-                                ShareConfigs.value(
-                                        configs, group, ShareConfigs.RETRY_BACKOFF_MAX_MS)),
-                        ShareConfigs.value(configs, group, ShareConfigs.DELIVERY_LIMIT)),
+                Retries.of(configs, group),
                 Boolean.parseBoolean(ShareConfigs.value(configs, group, ShareConfigs.PAUSED)),
                 image.access().webhooks().getOrDefault(webhook.id(), webhook).secrets());
     }

@@ -20,6 +20,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Retries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 public final class WebhookDefinitions {
 
     private static final long METADATA_WAIT_MS = 5_000;
-    private static final int ATTEMPTS = 10;
 
     private final WebhookWorkers workers;
     private final QueueServices services;
@@ -50,12 +50,14 @@ public final class WebhookDefinitions {
     /** The requested settings of a new webhook, and defaults for those that its group lacks. */
     public List<ConfigChange> withDefaults(Webhook.Id id, List<ConfigChange> requested) {
         MetadataImage image = services.metadata().image();
+        Retries retries = Retries.WEBHOOK_DEFAULTS;
         int attempts =
-                ShareConfigs.DELIVERY_LIMIT.clamp(ATTEMPTS, EffectiveConfigs.ofCluster(image));
+                ShareConfigs.DELIVERY_LIMIT.clamp(
+                        retries.attemptsMax(), EffectiveConfigs.ofCluster(image));
         Map<String, String> defaults = new TreeMap<>();
         defaults.put(ShareConfigs.DELIVERY_LIMIT.key(), Integer.toString(attempts));
-        defaults.put(ShareConfigs.RETRY_BACKOFF_MS, "5000");
-        defaults.put(ShareConfigs.RETRY_BACKOFF_MAX_MS, "3600000");
+        defaults.put(ShareConfigs.RETRY_BACKOFF_MS, Long.toString(retries.backoffMs()));
+        defaults.put(ShareConfigs.RETRY_BACKOFF_MAX_MS, Long.toString(retries.backoffMsMax()));
         defaults.put(ShareConfigs.ORDERING, "key");
         defaults.put(ShareConfigs.ISOLATION_LEVEL, "read_committed");
         defaults.put(ShareConfigs.DEAD_LETTER_TOPIC, deadLetterTopic());

@@ -12,6 +12,7 @@ public record WebhookStatus(State state, @Nullable String problem) {
 
     public enum State {
         ACTIVE,
+        /** Slowed down, because the endpoint is unavailable. The name is part of the API. */
         PROBING,
         PAUSED,
         BLOCKED;

@@ -8,11 +8,11 @@ import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.DeliveryMemory.Priority;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.gateway.delivery.Dispatcher;
 import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.delivery.WebhookDelivery;
+import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.webhook.WebhookStatus.State;
 import io.taffrail.kernel.access.Access;
@@ -21,10 +21,10 @@ import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.runtime.Retries;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -72,7 +72,7 @@ final class WebhookWorker {
     private long nextReceiveMs = Long.MIN_VALUE;
     private volatile boolean isStopped;
     private volatile boolean isCancelling;
-    private volatile boolean isProbing;
+    private volatile boolean isSlowed;
     private volatile @Nullable String endpointProblem;
     private volatile @Nullable String queueProblem;
 
@@ -130,7 +130,7 @@ final class WebhookWorker {
         if (blocking != null && blocking.state() == State.BLOCKED) {
             return blocking;
         }
-        State state = blocking != null ? State.PAUSED : isProbing ? State.PROBING : State.ACTIVE;
+        State state = blocking != null ? State.PAUSED : isSlowed ? State.PROBING : State.ACTIVE;
         String ofQueue = queueProblem;
         return new WebhookStatus(state, ofQueue != null ? ofQueue : endpointProblem);
     }
@@ -225,14 +225,25 @@ final class WebhookWorker {
     }
 
     private void onFinished(Attempt attempt) {
-        endpointProblem = attempt.outcome() == AttemptOutcome.DELIVERED ? null : attempt.problem();
-        isProbing = dispatcher.isProbing();
+        isSlowed = dispatcher.isSlowed();
+        endpointProblem = attempt.outcome() == AttemptOutcome.DELIVERED ? null : describe(attempt);
         if (attempt.outcome() == AttemptOutcome.GONE && !isPausing && !isStopped) {
             pause();
         }
     }
 
-    /** If this fails, the next probe gets 410 again. */
+    private String describe(Attempt failed) {
+        WebhookRecordId record = failed.record();
+        if (isSlowed && failed.outcome() != AttemptOutcome.GONE) {
+            return failed.problem() + " (all requests are slowed down)";
+        }
+        return record == null
+                ? failed.problem()
+                : "%s (partition %d, offset %d)"
+                        .formatted(failed.problem(), record.partition(), record.offset());
+    }
+
+    /** If this fails, the next request gets 410 again. */
     private void pause() {
         LOG.warn("pausing {}: its endpoint returned status 410", webhook);
         isPausing = true;
@@ -276,11 +287,6 @@ final class WebhookWorker {
         @Override
         public Retries retries() {
             return conditions.retries();
-        }
-
-        @Override
-        public Message testMessage() {
-            return Message.test(webhook.id().topic(), UUID.randomUUID(), services.clock().nowMs());
         }
 
         @Override

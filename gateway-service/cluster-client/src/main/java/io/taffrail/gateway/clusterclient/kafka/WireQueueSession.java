@@ -12,10 +12,10 @@ import io.taffrail.gateway.clusterclient.Received;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Retries;
 import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -144,7 +144,7 @@ final class WireQueueSession implements QueueSession {
             var configs = EffectiveConfigs.ofCluster(requests.image());
             estimated.add(
                     received,
-                    ShareConfigs.value(configs, group, ShareConfigs.DELIVERY_LIMIT),
+                    Retries.of(configs, group).extendedAttemptsMax(),
                     commands.get(),
                     requestedMs);
         }
