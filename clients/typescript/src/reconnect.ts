@@ -41,7 +41,8 @@ export async function* connections(
     error ??= connection?.error ?? new ConnectionError(`the connection to ${url} was closed`);
 
     const subscribedAtMs = connection?.subscribedAtMs;
-    const wasStable = subscribedAtMs !== undefined && (!hasSubscribed || performance.now() - subscribedAtMs > STABLE_MS);
+    const wasStable =
+      subscribedAtMs !== undefined && (!hasSubscribed || performance.now() - subscribedAtMs > STABLE_MS);
     if (wasStable) failures = 0;
     if (subscribedAtMs) {
       hasSubscribed = true;
