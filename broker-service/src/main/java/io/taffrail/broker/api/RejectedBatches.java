@@ -75,7 +75,7 @@ public final class RejectedBatches {
     }
 
     private synchronized void remember(Lane lane, int sequence, Rejection rejection) {
-        long nowMs = clock.nowMs();
+        long nowMs = clock.stopwatchMs();
         failures.putLast(lane, new Failure(sequence, rejection, nowMs));
         while (failures.size() > REMEMBERED_MAX || failures.firstEntry().getValue().isOld(nowMs)) {
             failures.pollFirstEntry();
@@ -85,7 +85,7 @@ public final class RejectedBatches {
     /** A sequence that is not later than the rejected one shows that the producer is retrying. */
     private synchronized @Nullable Rejection inherit(Lane lane, int sequence) {
         Failure last = failures.remove(lane);
-        if (last == null || last.isOld(clock.nowMs()) || !last.precedes(sequence)) {
+        if (last == null || last.isOld(clock.stopwatchMs()) || !last.precedes(sequence)) {
             return null;
         }
         remember(lane, sequence, last.rejection);
