@@ -18,6 +18,7 @@ public final class BugHunt {
     private final Class<?> simulation;
     private final MutantLoader mutant;
     private final LongPredicate candidates;
+    private @Nullable Throwable firstCrash;
 
     private BugHunt(Class<?> simulation, MutantLoader mutant, LongPredicate candidates) {
         this.simulation = simulation;
@@ -42,28 +43,36 @@ public final class BugHunt {
      * @param seeds the search ends before this seed
      */
     public void mustFind(String bug, int seeds) throws ReflectiveOperationException {
+        mustFind(bug, seeds, KnownSeeds.OF_PROJECT);
+    }
+
+    void mustFind(String bug, int seeds, KnownSeeds known) throws ReflectiveOperationException {
         Class<?> mutated = mutant.loadClass(simulation.getName());
         assertThat(mutant.plant()).as("methods changed to plant: %s", bug).isPositive();
-        Throwable crash = null;
-        for (long seed = 0; seed < seeds; seed++) {
-            Throwable failure = candidates.test(seed) ? failureOf(mutated, seed) : null;
-            Throwable violation = violationIn(failure);
-            if (violation != null) {
-                Throwable unrelated = failureOf(simulation, seed);
-                if (unrelated != null) {
-                    throw new AssertionError(
-                            "seed %d also fails without the bug: %s".formatted(seed, bug),
-                            unrelated);
-                }
-                System.out.printf(
-                        "%s: seed %d: %s%n",
-                        bug, seed, violation.getMessage().lines().findFirst().orElse(""));
-                return;
-            }
-            crash = crash == null ? failure : crash;
+        if (known.find(simulation, bug, seeds, candidates.and(seed -> shows(bug, mutated, seed)))
+                .isEmpty()) {
+            throw new AssertionError(
+                    "no checker reported a violation in %d seeds: %s".formatted(seeds, bug),
+                    firstCrash);
         }
-        throw new AssertionError(
-                "no checker reported a violation in %d seeds: %s".formatted(seeds, bug), crash);
+    }
+
+    private boolean shows(String bug, Class<?> mutated, long seed) {
+        Throwable failure = failureOf(mutated, seed);
+        Throwable violation = violationIn(failure);
+        if (violation == null) {
+            firstCrash = firstCrash == null ? failure : firstCrash;
+            return false;
+        }
+        Throwable unrelated = failureOf(simulation, seed);
+        if (unrelated != null) {
+            throw new AssertionError(
+                    "seed %d also fails without the bug: %s".formatted(seed, bug), unrelated);
+        }
+        System.out.printf(
+                "%s: seed %d: %s%n",
+                bug, seed, violation.getMessage().lines().findFirst().orElse(""));
+        return true;
     }
 
     private static @Nullable Throwable violationIn(@Nullable Throwable failure) {
@@ -73,17 +82,18 @@ public final class BugHunt {
                 : violationIn(failure.getCause());
     }
 
-    private static @Nullable Throwable failureOf(Class<?> simulation, long seed)
-            throws ReflectiveOperationException {
-        Constructor<?> ofSeed = simulation.getDeclaredConstructor(long.class);
-        Method run = simulation.getDeclaredMethod("run");
-        ofSeed.setAccessible(true);
-        run.setAccessible(true);
+    private static @Nullable Throwable failureOf(Class<?> simulation, long seed) {
         try {
+            Constructor<?> ofSeed = simulation.getDeclaredConstructor(long.class);
+            Method run = simulation.getDeclaredMethod("run");
+            ofSeed.setAccessible(true);
+            run.setAccessible(true);
             run.invoke(ofSeed.newInstance(seed));
             return null;
         } catch (InvocationTargetException e) {
             return e.getCause();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(simulation + " is not a simulation", e);
         }
     }
 }

@@ -3,12 +3,11 @@ package io.taffrail.simulation.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.simulation.BugHunt;
+import io.taffrail.simulation.KnownSeeds;
 import io.taffrail.simulation.MutantLoader;
 import io.taffrail.simulation.MutantLoader.Behaviour;
 import io.taffrail.simulation.Seeds;
 import io.taffrail.simulation.mirror.MirrorSimulation.Tally;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +27,23 @@ class MirrorSimulationTest {
     @Tag("swarm")
     void aPromotedTopicEqualsItsSourceInASwarm() {
         run(SEEDS, Integer.getInteger("seeds", 2_000));
+    }
+
+    @Test
+    @Tag("slow")
+    void theMirrorMissesATombstoneInSomeRun() {
+        assertThat(
+                        KnownSeeds.OF_PROJECT.find(
+                                MirrorSimulation.class,
+                                "the mirror misses a tombstone",
+                                SEEDS + 300,
+                                seed ->
+                                        new MirrorSimulation(seed)
+                                                .run()
+                                                .stopped()
+                                                .toString()
+                                                .contains("tombstone")))
+                .isPresent();
     }
 
     @Test
@@ -74,16 +90,6 @@ class MirrorSimulationTest {
         if (Seeds.areAllRun()) {
             assertThat(tallies.stream().mapToInt(Tally::crashes).sum()).isPositive();
             assertThat(tallies.stream().mapToInt(Tally::gaps).sum()).isPositive();
-            // So few runs miss a tombstone that it can take more seeds.
-            Stream<Tally> more =
-                    LongStream.range(first + count, first + count + 300)
-                            .mapToObj(seed -> new MirrorSimulation(seed).run());
-            assertThat(
-                            Stream.concat(tallies.stream(), more)
-                                    .anyMatch(each ->
-                                            each.stopped().toString().contains("tombstone")))
-                    .as("a run in which the mirror misses a tombstone")
-                    .isTrue();
             assertThat(tallies).anyMatch(tally -> tally.stopped().size() == 1);
         }
     }
