@@ -6,7 +6,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -157,9 +156,7 @@ final class Application implements AutoCloseable {
 
     /** Has the cluster's time, because retention would delete an older record immediately. */
     private ProducerRecord<String, String> record() throws IOException {
-        long nowMs =
-                Clock.systemUTC().millis() + 1_000 * Clocks.offsetS(cluster.nodes().getFirst());
-        return new ProducerRecord<>(name, 0, nowMs, null, "1");
+        return new ProducerRecord<>(name, 0, Clocks.nowMs(cluster.nodes().getFirst()), null, "1");
     }
 
     /** A new producer, because the expiry of its id is fatal to a running one, as in Kafka. */

@@ -52,6 +52,8 @@ final class CheckResult {
         ALERT_UNRESOLVED,
         /** The overview says something about reads or writes that a request has disproved. */
         MISDIAGNOSED,
+        /** The dashboard or the health report has not followed a change. */
+        OUTDATED_VIEW,
         /** A healthy cluster rejected a valid request, or did not respond to it. */
         REQUEST_FAILED,
         /** A resource of a node keeps growing under a constant workload. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 
@@ -37,10 +38,14 @@ final class Clocks {
                         name,
                         "%s, by %d minutes".formatted(title, Math.abs(seconds) / 60),
                         context -> {
+                            var views = new Views(context);
+                            long earlierMs = nowMs(role.in(context)) - 2_000L * HOUR_S;
                             step(role.in(context), seconds);
                             context.sleep(SKEWED_S);
+                            views.checkCreation(earlierMs);
                             step(role.in(context), -seconds);
                             context.sleep(RESTORED_S);
+                            views.checkDeletion();
                         })
                 .withPreparation(context -> {
                     for (Node each : context.cluster().nodes(kind)) {
@@ -72,8 +77,12 @@ final class Clocks {
         Files.move(written, file(node), StandardCopyOption.ATOMIC_MOVE);
     }
 
+    static long nowMs(Node node) throws IOException {
+        return Clock.systemUTC().millis() + 1_000 * offsetS(node);
+    }
+
     /** How far the node's clock is ahead of the machine's. */
-    static long offsetS(Node node) throws IOException {
+    private static long offsetS(Node node) throws IOException {
         return Long.parseLong(Files.readString(file(node)));
     }
 

@@ -4,6 +4,7 @@ import io.taffrail.faults.CheckResult.Violation;
 import io.taffrail.faults.Fault.Trait;
 import io.taffrail.faults.GrowthChecker.Measure;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,9 +36,6 @@ final class Life {
 
     /** Time for the clocks to step, and then for two checks for expired state. */
     private static final int QUIET_S = 6;
-
-    /** How many consecutive weeks must show a trend. They outlast the timers of requests. */
-    private static final int CONFIRMATIONS = 10;
 
     private static final int FAULTS_PER_QUIET_PERIOD = 3;
     private static final int VISITORS = 6;
@@ -126,24 +124,18 @@ final class Life {
         }
     }
 
-    /** Adds weeks while a resource seems to grow, until that is confirmed or refuted. */
     private void age(FaultContext context, int weeks) throws IOException, InterruptedException {
-        while (censuses.size() < weeks - 1) {
+        while (censuses.size() < weeks) {
             passWeek(context, this::takeCensus);
         }
-        for (int verdicts = 1; verdicts <= CONFIRMATIONS; verdicts++) {
-            passWeek(context, this::takeCensus);
-            List<Measure> growing = GrowthChecker.growing(censuses, verdicts);
-            if (growing.isEmpty()) {
-                return;
-            }
-            for (Measure each : growing) {
-                System.err.printf(
-                        "week %d, still growing: %s%n",
-                        week, GrowthChecker.describe(each, censuses));
-            }
-        }
-        GrowthChecker.check(censuses, CONFIRMATIONS, System.nanoTime(), context.load().result());
+        Files.write(
+                context.cluster().directory().resolve("censuses.txt"),
+                censuses.getLast().keySet().stream()
+                        .map(each -> GrowthChecker.describe(each, censuses))
+                        .sorted()
+                        .toList());
+        GrowthChecker.check(
+                censuses, Math.min(10, weeks - 3), System.nanoTime(), context.load().result());
     }
 
     private void takeCensus(FaultContext context) throws IOException, InterruptedException {
