@@ -80,6 +80,9 @@
     <netty.os>linux</netty.os>
     <netty.arch>x86_64</netty.arch>
 
+    <!-- Warnings never fail a build. `./test` skips their checks, except in its longest run. -->
+    <errorprone.warnings>-XepDisableWarningsInGeneratedCode</errorprone.warnings>
+
     <skipTests>false</skipTests>
     <!-- Tagged tests that a plain build leaves out: swarms and whole-process faults have their own commands. -->
     <excluded.test.groups>swarm,system</excluded.test.groups>
@@ -232,7 +235,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:UnusedVariable:WARN</arg>
+            <arg>-Xplugin:ErrorProne ${errorprone.warnings} -XepExcludedPaths:.*/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:UnusedVariable:WARN</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -258,6 +261,8 @@
         <configuration>
           <!-- Not as a property: one that is nothing but this name comes out empty. -->
           <argLine>-Dtest.fork=${surefire.forkNumber} -XX:+EnableDynamicAgentLoading -Xmx1g -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.compiler}</argLine>
+          <!-- The rules name packages, so the classes of libraries need not be read. -->
+          <systemPropertyVariables><archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath></systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
           <excludedGroups>${excluded.test.groups}</excludedGroups>
           <forkCount>${test.forks}</forkCount>

@@ -13,7 +13,8 @@
     <!-- ./test runs them at the lowest priority, so they wait while other tests use the CPU. -->
     <test.limit>45 m</test.limit>
     <test.process.limit.seconds>4800</test.process.limit.seconds>
-    <test.forks>2</test.forks>
+    <simulation.forks>2</simulation.forks>
+    <test.forks>${simulation.forks}</test.forks>
   </properties>
 
   <dependencies>

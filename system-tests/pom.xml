@@ -11,7 +11,8 @@
 
   <properties>
     <!-- These tests spend much of their time waiting for timeouts and heartbeats. -->
-    <test.forks>3</test.forks>
+    <system.forks>3</system.forks>
+    <test.forks>${system.forks}</test.forks>
     <!-- The oldest that many projects still have: the embedded cluster is tested beside it. -->
     <older-kafka.version>3.9.1</older-kafka.version>
     <okhttp.version>5.5.1</okhttp.version>

@@ -37,11 +37,13 @@ jobs:
         run: ./test --full
       - if: github.event_name == 'schedule'
         run: ./test --swarm
-      - if: failure()
+      - if: always()
         uses: actions/upload-artifact@v4
         with:
           name: test-reports
-          path: "**/target/surefire-reports"
+          path: |
+            target/test-stages
+            **/target/surefire-reports
 
   # Builds the archive on the other platforms, and starts a node from it.
   smoke:

@@ -122,10 +122,15 @@ compile() {
   platform >"$lib/platform"
   # Compose mounts these files into containers that run as other users.
   chmod -R a+rX "$home/deploy/observability" 2>/dev/null || true
+  [ -n "${TAFFRAIL_BUILD_WITHOUT_CACHE:-}" ] || build_start_cache
+  mv "$home/target/build.sources" "$built"
+}
+
+# ./test does this beside its first tests.
+build_start_cache() {
   echo "  creating the startup cache" >&2
   make_start_cache "$start_cache" >"$dist/warm-up.log" 2>&1 </dev/null ||
     echo "taffrail: could not create the startup cache, so starts will be slower. See target/dist/warm-up.log" >&2
-  mv "$home/target/build.sources" "$built"
 }
 
 build() { # a command that tells whether the build is still needed once this process has the lock
