@@ -82,6 +82,19 @@ check_conda_program() { # name, its package in conda-forge and Homebrew, command
     "add $3 to PATH, or install micromamba and run: micromamba create -y -q -p $conda_prefix --override-channels -c conda-forge $2"
 }
 
+has_librdkafka() { "$LIBRDKAFKA_PYTHON" -c 'import confluent_kafka as c; assert c.libversion()[1] >= 0x020c0000' 2>/dev/null; }
+
+# The fault runner uses a current librdkafka beside the distribution's.
+check_librdkafka() {
+  librdkafka=${XDG_CACHE_HOME:-$HOME/.cache}/taffrail/librdkafka
+  export LIBRDKAFKA_PYTHON="${LIBRDKAFKA_PYTHON:-$librdkafka/bin/python}"
+  if ! has_librdkafka && has micromamba; then
+    echo "test: installing librdkafka in $librdkafka" >&2
+    micromamba create -y -q -p "$librdkafka" --override-channels -c conda-forge 'python-confluent-kafka>=2.12' >/dev/null </dev/null || true
+  fi
+  has_librdkafka || lacks 'confluent-kafka 2.12+' - - - - 'set LIBRDKAFKA_PYTHON to a Python that has it, or install micromamba'
+}
+
 # Sets COMPOSE to a command that can read the secured file. It needs no engine for that.
 find_compose() { # additional candidates …
   for candidate in "${COMPOSE:-}" 'docker compose' docker-compose "$@"; do
@@ -122,6 +135,7 @@ check_test_programs() {
     if [ "$(uname -m)" = x86_64 ]; then has qemu-x86_64 || lacks QEMU qemu-user qemu-user qemu-x86_64 -; fi
   fi
   if [ "$mode" = swarm ] && [ "$(uname -s)" = Linux ]; then check_kubernetes_programs; fi
+  if [ "$mode" = swarm ] && [ "$(uname -s)" = Linux ]; then check_librdkafka; fi
   if selects system-tests; then check_conda_program SeaweedFS seaweedfs weed; fi
   # Only root can install the Debian package and start a container engine. Other users skip these tests, and the summary says so.
   [ "$package_manager" = apt-get ] || return 0

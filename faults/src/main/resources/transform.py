@@ -4,7 +4,7 @@ import itertools
 import sys
 from typing import Callable
 
-from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaException, Producer
+from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaException, Producer, libversion
 
 
 def retry(operation: Callable[[], None]) -> None:
@@ -24,9 +24,12 @@ def abort(producer: Producer, consumer: Consumer) -> None:
         consumer.seek(position)
 
 
-def main(bootstrap: str, source: str, target: str) -> None:
+def main(bootstrap: str, source: str, target: str, protocol: str) -> None:
+    print("librdkafka", libversion()[0], file=sys.stderr)
     common = {"bootstrap.servers": bootstrap}
-    consumer = Consumer({**common, "group.id": target, "enable.auto.commit": False, "auto.offset.reset": "earliest"})
+    # Old versions reject the setting.
+    chosen = {} if protocol == "classic" else {"group.protocol": protocol}
+    consumer = Consumer({**common, **chosen, "group.id": target, "enable.auto.commit": False, "auto.offset.reset": "earliest"})
     producer = Producer({**common, "transactional.id": target + "-writer", "transaction.timeout.ms": 300_000})
     retry(producer.init_transactions)
     consumer.subscribe([source])

@@ -76,6 +76,7 @@ final class FaultLoad {
             }
             load.start(faults.stream().anyMatch(each -> each.has(Trait.BALLAST)) ? BALLAST_KB : 0);
             load.checkWritable();
+            load.checkResumed();
             for (Fault each : schedule) {
                 round(each, first + rounds.size(), seconds / schedule.size());
             }
@@ -151,6 +152,7 @@ final class FaultLoad {
         if (!fault.has(Trait.SPARES_GATEWAYS) || cluster.activeController().has("gateway")) {
             outages.add(Interval.since(fromNs));
         }
+        load.checkResumed();
         Clients.sleep(fromNs + seconds * 1_000_000_000L - System.nanoTime());
         rounds.set(
                 rounds.size() - 1,

@@ -20,10 +20,10 @@ enum Feature {
     ALERT,
     /** The last write is a transaction, and Kafka consumers commit only the records they read. */
     TRAILING_MARKER,
-    /** A Java program copies a topic in transactions. */
+    /** Java programs copy a topic in transactions, one with each group protocol. */
     TRANSFORM,
     /**
-     * A librdkafka program copies a topic in transactions. It needs Python, so {@code all} does not
+     * librdkafka programs copy a topic in transactions. They need Python, so {@code all} does not
      * include it.
      */
     LIBRDKAFKA,

@@ -2,12 +2,8 @@ package io.taffrail.faults;
 
 import io.taffrail.faults.WriteOperation.Outcome;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
 
 /**
  * An idempotent librdkafka producer, in a Python process. It is never restarted, so a fatal error
@@ -19,7 +15,9 @@ record LibrdkafkaWriter(RecordedTopic topic, Path logDirectory) {
 
     void run(Clients clients, long periodNs) {
         try {
-            Process process = start();
+            Process process =
+                    Librdkafka.installed()
+                            .start("/produce.py", topic.endpoints(), log(), topic.name());
             Thread reports = Thread.ofPlatform().daemon().start(() -> readReports(process));
             try (var records = process.outputWriter(StandardCharsets.UTF_8)) {
                 for (long number = 0; clients.proceedAfter(periodNs); number++) {
@@ -44,29 +42,6 @@ record LibrdkafkaWriter(RecordedTopic topic, Path logDirectory) {
 
     private Path log() {
         return logDirectory.resolve(NAME + ".log");
-    }
-
-    private Process start() throws IOException {
-        if (topic.endpoints().hasTls()) {
-            throw new IllegalArgumentException("the workload librdkafka-producer needs --tls off");
-        }
-        List<String> command = new ArrayList<>(topic.endpoints().commandPrefix());
-        try (InputStream script =
-                Objects.requireNonNull(LibrdkafkaWriter.class.getResourceAsStream("/produce.py"))) {
-            command.addAll(
-                    List.of(
-                            System.getenv().getOrDefault("PYTHON", "python3"),
-                            "-c",
-                            new String(script.readAllBytes(), StandardCharsets.UTF_8),
-                            topic.endpoints().bootstrap(),
-                            topic.name()));
-        }
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
-                        .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        return process;
     }
 
     private void readReports(Process process) {

@@ -5,6 +5,7 @@ import io.taffrail.faults.ClientHistory.Reader;
 import io.taffrail.faults.WriteOperation.Outcome;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,9 @@ final class RecordedLoad implements AutoCloseable {
 
     /** Longer than a Kafka client's request timeout. */
     private static final Duration WRITE_WITHIN = Duration.ofSeconds(45);
+
+    /** Longer than librdkafka's request timeout and a classic group's session timeout together. */
+    private static final Duration RESUME_WITHIN = Duration.ofSeconds(120);
 
     /** Longer than a lock, a group's session timeout and a retry's backoff together. */
     private static final Duration DRAIN_WITHIN = Duration.ofSeconds(90);
@@ -75,7 +80,7 @@ final class RecordedLoad implements AutoCloseable {
                         TABLE_PARTITIONS,
                         Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", "86400000"));
         this.readers = new Readers(topic, options.features());
-        this.transformers = new Transformers(topic.endpoints(), name);
+        this.transformers = new Transformers(topic.endpoints(), name, cluster.directory());
         this.http = new HttpLoad(topic, table, writers, slowPeriodNs());
     }
 
@@ -206,6 +211,34 @@ final class RecordedLoad implements AutoCloseable {
                                         operations(),
                                         Interval.since(startNs),
                                         found)));
+    }
+
+    /**
+     * Waits until each program with a group and transactions commits again, and reports those that
+     * do not.
+     */
+    void checkResumed() {
+        if (!has(Feature.TRANSFORM)) {
+            return;
+        }
+        long startNs = System.nanoTime();
+        List<Map<String, Long>> samples = new ArrayList<>();
+        try (var admin = Admin.create(topic.endpoints().kafka(Map.of()))) {
+            result.addAll(
+                    awaitClean(
+                            RESUME_WITHIN,
+                            found -> {
+                                samples.add(transformers.committed(admin));
+                                RecoveryChecker.checkResumed(
+                                        transformers.groups(),
+                                        samples,
+                                        Interval.since(startNs),
+                                        found);
+                            }));
+        }
+        System.err.printf(
+                "waited %d ms for the commits of %d groups%n",
+                (System.nanoTime() - startNs) / 1_000_000, transformers.groups().size());
     }
 
     void checkKeyedRate(Interval before, Interval during) {

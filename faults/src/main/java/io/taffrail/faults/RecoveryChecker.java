@@ -22,6 +22,9 @@ final class RecoveryChecker {
     /** Enough for a writer to use every partition, coordinator and gateway. */
     static final int WRITES_MIN = 8;
 
+    /** Enough to include an abort, after which a consumer needs its coordinator too. */
+    static final int COMMITS_MIN = 4;
+
     static final int RATE_WRITES_MIN = 100;
 
     /** An event of the alerts topic. */
@@ -50,6 +53,37 @@ final class RecoveryChecker {
                                         writer,
                                         count,
                                         WRITES_MIN,
+                                        (period.toNs() - period.fromNs()) / 1_000_000_000),
+                        period.fromNs());
+            }
+        }
+    }
+
+    /**
+     * Each group must have committed {@link #COMMITS_MIN} times within the period.
+     *
+     * @param samples the committed offsets by group, as observed during the period
+     */
+    static void checkResumed(
+            List<String> groups,
+            List<Map<String, Long>> samples,
+            Interval period,
+            CheckResult result) {
+        for (String group : groups) {
+            long commits =
+                    samples.stream()
+                            .flatMap(each -> Stream.ofNullable(each.get(group)))
+                            .distinct()
+                            .skip(1)
+                            .count();
+            if (commits < COMMITS_MIN) {
+                result.add(
+                        Violation.UNAVAILABLE,
+                        "%s committed %d of %d transactions in %d s"
+                                .formatted(
+                                        group,
+                                        commits,
+                                        COMMITS_MIN,
                                         (period.toNs() - period.fromNs()) / 1_000_000_000),
                         period.fromNs());
             }

@@ -2,15 +2,17 @@ package io.taffrail.faults;
 
 import io.taffrail.faults.CheckResult.Violation;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -18,17 +20,18 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Programs that copy a topic in transactions, and abort every third. They are never restarted, so a
- * fatal error fails the run.
+ * Programs that copy a topic in transactions, and abort every third. Each is the only member of a
+ * group that is named after its output. They are never restarted, so a fatal error fails the run.
  */
 final class Transformers implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(200);
     private static final long PERIOD_NS = 250_000_000;
     private static final int ABORT_EVERY = 3;
+    private static final int LOOKUP_MS = 5_000;
+    private static final List<String> PROTOCOLS = List.of("classic", "consumer");
 
     /** Longer than any fault, because a timeout may be fatal. */
     private static final int TRANSACTION_TIMEOUT_MS = 300_000;
@@ -39,9 +42,11 @@ final class Transformers implements AutoCloseable {
     private final List<String> outputs = new ArrayList<>();
     private final Clients source = new Clients();
     private final Clients copiers = new Clients();
-    private @Nullable Process librdkafka;
+    private final Map<Path, Process> processesByLog = new HashMap<>();
+    private final Path logDirectory;
 
-    Transformers(Endpoints endpoints, String prefix) {
+    Transformers(Endpoints endpoints, String prefix, Path logDirectory) {
+        this.logDirectory = logDirectory;
         this.endpoints = endpoints;
         this.topics = new FaultTopicAdmin(endpoints).withLongTimeouts();
         this.input = prefix + "-input";
@@ -50,10 +55,20 @@ final class Transformers implements AutoCloseable {
     void start(boolean withLibrdkafka) throws IOException, InterruptedException {
         topics.create(input, 1);
         source.start(input, this::feed);
-        String output = createOutput("java");
-        copiers.start(output, () -> copy(output));
+        for (String protocol : PROTOCOLS) {
+            String output = createOutput("java-" + protocol);
+            copiers.start(output, () -> copy(output, protocol));
+        }
         if (withLibrdkafka) {
-            startLibrdkafka(createOutput("librdkafka"));
+            start(Librdkafka.installed(), "librdkafka", "classic");
+            Optional<Librdkafka> current = Librdkafka.current();
+            if (current.isEmpty()) {
+                System.err.println("the current librdkafka is skipped: set LIBRDKAFKA_PYTHON");
+                return;
+            }
+            for (String protocol : PROTOCOLS) {
+                start(current.get(), "librdkafka-current", protocol);
+            }
         }
     }
 
@@ -64,23 +79,12 @@ final class Transformers implements AutoCloseable {
         return name;
     }
 
-    private void startLibrdkafka(String output) throws IOException {
-        if (endpoints.hasTls()) {
-            throw new IllegalArgumentException("the workload librdkafka needs --tls off");
-        }
-        String python = System.getenv().getOrDefault("PYTHON", "python3");
-        Process process =
-                new ProcessBuilder(python, "-", endpoints.bootstrap(), input, output)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
-        librdkafka = process;
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        try (InputStream script =
-                        Objects.requireNonNull(
-                                Transformers.class.getResourceAsStream("/transform.py"));
-                OutputStream in = process.getOutputStream()) {
-            script.transferTo(in);
-        }
+    private void start(Librdkafka library, String name, String protocol)
+            throws IOException, InterruptedException {
+        String output = createOutput(name + "-" + protocol);
+        Path log = logDirectory.resolve(output + ".log");
+        processesByLog.put(
+                log, library.start("/transform.py", endpoints, log, input, output, protocol));
     }
 
     private void feed() {
@@ -91,12 +95,14 @@ final class Transformers implements AutoCloseable {
         }
     }
 
-    private void copy(String output) {
+    private void copy(String output, String protocol) {
         try (var consumer =
                         endpoints.consumer(
                                 Map.of(
                                         "group.id",
                                         output,
+                                        "group.protocol",
+                                        protocol,
                                         "enable.auto.commit",
                                         false,
                                         "auto.offset.reset",
@@ -173,13 +179,44 @@ final class Transformers implements AutoCloseable {
         source.stopAndJoin();
     }
 
+    /**
+     * The offset that each program's group has committed; a group is missing while it is unknown.
+     */
+    Map<String, Long> committed(Admin admin) {
+        requireRunning();
+        var options = new ListConsumerGroupOffsetsOptions().timeoutMs(LOOKUP_MS);
+        Map<String, Long> offsets = new HashMap<>();
+        for (String group : outputs) {
+            admin.listConsumerGroupOffsets(group, options)
+                    .partitionsToOffsetAndMetadata()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .exceptionally(_ -> Map.of())
+                    .join()
+                    .values()
+                    .forEach(each -> offsets.put(group, each.offset()));
+        }
+        return offsets;
+    }
+
+    List<String> groups() {
+        return List.copyOf(outputs);
+    }
+
+    private void requireRunning() {
+        copiers.requireNoFailure();
+        processesByLog.forEach((log, process) -> {
+            if (!process.isAlive()) {
+                throw new IllegalStateException(
+                        "a librdkafka program has exited with status %d: see %s"
+                                .formatted(process.exitValue(), log));
+            }
+        });
+    }
+
     /** Each input must have exactly one committed output. */
     void check(CheckResult result) {
-        copiers.requireNoFailure();
-        if (librdkafka != null && !librdkafka.isAlive()) {
-            throw new IllegalStateException(
-                    "the librdkafka program has exited with status " + librdkafka.exitValue());
-        }
+        requireRunning();
         for (String output : outputs) {
             Set<String> missing = new HashSet<>(read(input));
             for (String value : read(output)) {
@@ -255,8 +292,6 @@ final class Transformers implements AutoCloseable {
     public void close() {
         source.stop();
         copiers.stop();
-        if (librdkafka != null) {
-            librdkafka.destroyForcibly();
-        }
+        processesByLog.values().forEach(Process::destroyForcibly);
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,27 @@ class RecoveryCheckerTest {
     private static final Alert RESOLVED = new Alert("lag/g", "group_lag", "g", false);
 
     private final CheckResult result = new CheckResult();
+
+    @Test
+    void everyGroupMustCommitAgainAfterAFault() {
+        var samples =
+                LongStream.rangeClosed(0, RecoveryChecker.COMMITS_MIN)
+                        .mapToObj(i -> Map.of("working", 10 + i, "stuck", 10 + Math.min(i, 1)))
+                        .toList();
+        var found = new CheckResult();
+
+        RecoveryChecker.checkResumed(
+                List.of("working", "stuck", "unknown"),
+                samples,
+                new Interval(0, 9_000_000_000L),
+                found);
+
+        assertThat(found.findings())
+                .extracting(CheckResult.Finding::what)
+                .containsExactly(
+                        "stuck committed 1 of 4 transactions in 9 s",
+                        "unknown committed 0 of 4 transactions in 9 s");
+    }
 
     @Test
     void anInterruptionMayLastUpToItsLimit() {
