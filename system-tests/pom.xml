@@ -13,6 +13,8 @@
     <!-- These tests spend much of their time waiting for timeouts and heartbeats. -->
     <system.forks>3</system.forks>
     <test.forks>${system.forks}</test.forks>
+    <!-- Each test has its own limit, and the fault runs take as long as the machine needs. -->
+    <test.process.limit.seconds>21600</test.process.limit.seconds>
     <!-- The oldest that many projects still have: the embedded cluster is tested beside it. -->
     <older-kafka.version>3.9.1</older-kafka.version>
     <okhttp.version>5.5.1</okhttp.version>

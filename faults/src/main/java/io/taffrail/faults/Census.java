@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 final class Census {
 
     private static final int TIMEOUT_MS = 30_000;
+    private static final long JOURNAL_BYTES_MAX = 4 * (64 << 20);
     private static final Pattern CLASS = Pattern.compile("(?m)^ *\\d+: +(\\d+) +(\\d+) +(\\S+)");
 
     private final Node node;
@@ -103,7 +104,11 @@ final class Census {
                         "GC.class_histogram");
         Matcher line = CLASS.matcher(histogram);
         while (line.find()) {
-            put(HeapClasses.kindOf(line.group(3)), line.group(3), Long.parseLong(line.group(1)));
+            if (line.group(3).contains("jdk.internal.vm.Filler")) {
+                // Free space that the collector has not compacted.
+                continue;
+            }
+            put(HeapClasses.measure(node.name(), line.group(3)), Long.parseLong(line.group(1)));
             memoryBytes.merge("live heap", Long.parseLong(line.group(2)), Long::sum);
         }
         if (!memoryBytes.containsKey("live heap")) {
@@ -132,6 +137,9 @@ final class Census {
     }
 
     private void countFiles(String keptTopics) throws IOException {
+        var journal =
+                new Measure(node.name(), Kind.LIMITED_BYTES, "journal bytes", JOURNAL_BYTES_MAX);
+        var others = new Measure(node.name(), Kind.BYTES, "file bytes");
         Files.walkFileTree(
                 node.data(),
                 new SimpleFileVisitor<>() {
@@ -139,7 +147,9 @@ final class Census {
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                         if (!node.data().relativize(file).toString().contains(keptTopics)) {
                             put(Kind.COUNT, "files", 1);
-                            put(Kind.BYTES, "file bytes", attributes.size());
+                            put(
+                                    file.resolveSibling("").endsWith("journal") ? journal : others,
+                                    attributes.size());
                         }
                         return FileVisitResult.CONTINUE;
                     }
@@ -158,7 +168,11 @@ final class Census {
     }
 
     private void put(Kind kind, String name, long value) {
-        values.merge(new Measure(node.name(), kind, name), value, Long::sum);
+        put(new Measure(node.name(), kind, name), value);
+    }
+
+    private void put(Measure measure, long value) {
+        values.merge(measure, value, Long::sum);
     }
 
     /** The node's memory, and all measures except the classes. */

@@ -58,6 +58,10 @@ final class Clients {
         return !isPaused && !isStopped;
     }
 
+    boolean isPaused() {
+        return isPaused;
+    }
+
     void pause() {
         isPaused = true;
     }

@@ -42,10 +42,16 @@ final class Clocks {
                             long earlierMs = nowMs(role.in(context)) - 2_000L * HOUR_S;
                             step(role.in(context), seconds);
                             context.sleep(SKEWED_S);
-                            views.checkCreation(earlierMs);
+                            // The check writes, which would end a quiet period.
+                            boolean isQuiet = context.load().writers().isPaused();
+                            if (!isQuiet) {
+                                views.checkCreation(earlierMs);
+                            }
                             step(role.in(context), -seconds);
                             context.sleep(RESTORED_S);
-                            views.checkDeletion();
+                            if (!isQuiet) {
+                                views.checkDeletion();
+                            }
                         })
                 .withPreparation(context -> {
                     for (Node each : context.cluster().nodes(kind)) {

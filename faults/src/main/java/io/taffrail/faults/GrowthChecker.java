@@ -23,6 +23,9 @@ final class GrowthChecker {
     /** The fewest weeks that show a trend. */
     static final int WEEKS_MIN = 4;
 
+    /** How many of the last weeks must show a trend, if the run is that long. */
+    private static final int CONFIRMATIONS = 10;
+
     private static final int PERIODS = 3;
     private static final int CONSTANT_WEEKS = 3;
 
@@ -52,8 +55,10 @@ final class GrowthChecker {
 
         /** Strings, arrays and collections. They may also grow with limited caches and sockets. */
         SHARED_OBJECTS(10, 0.005),
-        /** The entries of a cache with a known limit. They are never reported. */
-        LIMITED_OBJECTS(0, 0);
+        /** The entries of a cache with a known limit. They are reported above that limit. */
+        LIMITED_OBJECTS(0, 0),
+        /** Files with a known limit. They are reported above that limit. */
+        LIMITED_BYTES(0, 0);
 
         private final long tolerated;
         private final double toleratedShare;
@@ -65,7 +70,11 @@ final class GrowthChecker {
     }
 
     /** One resource of one node, such as its threads or the live objects of a class. */
-    record Measure(String node, Kind kind, String name) {}
+    record Measure(String node, Kind kind, String name, long limit) {
+        Measure(String node, Kind kind, String name) {
+            this(node, kind, name, Long.MAX_VALUE);
+        }
+    }
 
     private GrowthChecker() {}
 
@@ -118,7 +127,7 @@ final class GrowthChecker {
                                 case SOCKETS -> (double) POOLED_SOCKETS_MAX / steps;
                                 case CONNECTION_OBJECTS -> ofSockets;
                                 case SHARED_OBJECTS -> ofCaches + ofSockets;
-                                case LIMITED_OBJECTS -> Double.POSITIVE_INFINITY;
+                                case LIMITED_OBJECTS, LIMITED_BYTES -> measure.limit();
                             };
                     if (!isConstant(measure, weeks)
                             && weeklyGrowth(measure, weeks)
@@ -154,8 +163,19 @@ final class GrowthChecker {
         return weeks.stream().map(each -> each.getOrDefault(measure, 0L)).toList();
     }
 
-    /** Reports the measures that were growing at each of the last weeks. */
-    static void check(List<Map<Measure, Long>> weeks, int last, long nowNs, CheckResult result) {
+    /** Reports the measures that have ever exceeded their limits, and those that kept growing. */
+    static void check(List<Map<Measure, Long>> weeks, long nowNs, CheckResult result) {
+        weeks.stream()
+                .flatMap(week ->
+                        week.keySet().stream()
+                                .filter(each -> week.getOrDefault(each, 0L) > each.limit()))
+                .distinct()
+                .forEach(each ->
+                        result.add(
+                                Violation.GROWING,
+                                describe(each, weeks) + ", above the limit of " + each.limit(),
+                                nowNs));
+        int last = Math.min(CONFIRMATIONS, weeks.size() - WEEKS_MIN + 1);
         for (Measure each : growing(weeks, last)) {
             result.add(Violation.GROWING, describe(each, weeks), nowNs);
         }

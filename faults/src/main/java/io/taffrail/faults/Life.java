@@ -134,8 +134,7 @@ final class Life {
                         .map(each -> GrowthChecker.describe(each, censuses))
                         .sorted()
                         .toList());
-        GrowthChecker.check(
-                censuses, Math.min(10, weeks - 3), System.nanoTime(), context.load().result());
+        GrowthChecker.check(censuses, System.nanoTime(), context.load().result());
     }
 
     private void takeCensus(FaultContext context) throws IOException, InterruptedException {

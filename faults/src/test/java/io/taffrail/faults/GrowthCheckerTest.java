@@ -57,6 +57,24 @@ class GrowthCheckerTest {
     }
 
     @Test
+    void aCacheMayGrowOnlyToItsLimit() {
+        Measure rings = objects("node-1", "io.taffrail.gateway.dashboard.series.Ring");
+
+        assertThat(check(rings, LongStream.of(300, 600, 900, 1_200)).isClean()).isTrue();
+        assertThat(check(rings, LongStream.of(300, 1_201, 900, 900)).findings())
+                .singleElement()
+                .asString()
+                .endsWith("above the limit of 1200");
+    }
+
+    @Test
+    void aLeakOfDatabaseSessionsIsNotACache() {
+        Measure sessions = objects("node-1", "org.h2.engine.SessionLocal");
+
+        assertThat(check(sessions, LongStream.of(5, 10, 15, 20)).count(Violation.GROWING)).isOne();
+    }
+
+    @Test
     void aSingleStepIsNotGrowth() {
         assertThat(check(THREADS, LongStream.of(40, 40, 40, 40, 90, 90, 90)).isClean()).isTrue();
     }
@@ -102,7 +120,7 @@ class GrowthCheckerTest {
     }
 
     private static Measure objects(String node, String name) {
-        return new Measure(node, HeapClasses.kindOf(name), name);
+        return HeapClasses.measure(node, name);
     }
 
     @Test
@@ -127,7 +145,7 @@ class GrowthCheckerTest {
 
     private static CheckResult check(Measure measure, LongStream values) {
         var result = new CheckResult();
-        GrowthChecker.check(weeks(measure, values), 4, 0, result);
+        GrowthChecker.check(weeks(measure, values), 0, result);
         return result;
     }
 }

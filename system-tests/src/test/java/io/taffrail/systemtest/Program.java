@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +44,36 @@ public record Program(int exitCode, String output) {
     /** For slow programs, such as a browser on a busy machine. */
     public static Program runWithin(int seconds, String... command) {
         return run(seconds, "", command);
+    }
+
+    /** For a program that reports its progress. It is terminated only after that much silence. */
+    public static Program runWhilePrinting(Duration silence, List<String> command) {
+        try {
+            Path output = Files.createTempFile("program", ".out");
+            Process process =
+                    new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(output.toFile())
+                            .start();
+            try {
+                for (long size = 0; !process.waitFor(silence); size = Files.size(output)) {
+                    if (Files.size(output) == size) {
+                        throw new AssertionError(
+                                "no progress for %d s after: %s"
+                                        .formatted(silence.toSeconds(), Files.readString(output)));
+                    }
+                }
+                return new Program(process.exitValue(), Files.readString(output));
+            } finally {
+                // SIGTERM lets it stop its own processes.
+                process.destroy();
+                process.waitFor(TIMEOUT_S, TimeUnit.SECONDS);
+                process.destroyForcibly();
+                Files.delete(output);
+            }
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(String.join(" ", command) + " could not be run", e);
+        }
     }
 
     private static Program run(int timeoutS, String input, String... command) {

@@ -49,7 +49,6 @@ class S3BackupTest extends BackupTest {
                         "AWS_SECRET_ACCESS_KEY=" + Seaweed.SECRET_KEY,
                         "AWS_EC2_METADATA_DISABLED=true",
                         "AWS_ENDPOINT_URL=" + server.endpoint()),
-                12,
                 1,
                 "--tls on --rate 10 --seconds 1 --backup s3://bucket/faults --mix kill-leader,pause-3-controller,restart-gateway,purge");
     }

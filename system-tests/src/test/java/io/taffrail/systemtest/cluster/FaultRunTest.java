@@ -7,10 +7,13 @@ import io.taffrail.faults.FaultRunner;
 import io.taffrail.systemtest.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -22,7 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 @Tag("alone")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The fault runner needs setsid and /proc")
+@Timeout(value = 6, unit = TimeUnit.HOURS)
 public class FaultRunTest {
+
+    /** The runner reports every round and week, so a slow machine does not fail a run. */
+    private static final Duration SILENCE_MAX = Duration.ofMinutes(8);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -31,7 +38,6 @@ public class FaultRunTest {
     void everyFeatureKeepsItsGuaranteesThroughAShortMixOfFaults() {
         String output =
                 run(
-                        10,
                         1,
                         "--tls on --rate 10 --seconds 1 --mix kill-leader,pause-3-controller,restart-gateway,vanish-many-workers,add-partition,purge");
 
@@ -41,7 +47,7 @@ public class FaultRunTest {
     @Test
     void aClusterThatIsLeftAloneStaysUpForWeeks() {
         assumeLifeCanRun();
-        run(15, 1, "--life 4 --rate 10 --mix power-loss-both --quiet elections");
+        run(1, "--life 7 --rate 10 --mix power-loss-both,clock-back-gateway --quiet elections");
     }
 
     @ParameterizedTest
@@ -49,7 +55,7 @@ public class FaultRunTest {
     @Tag("swarm")
     void aClusterThatIsLeftAloneStaysUpForAYear(String layout) {
         assumeLifeCanRun();
-        run(90, System.currentTimeMillis(), "--life 40 --rate 10 --layout " + layout);
+        run(System.currentTimeMillis(), "--life 40 --rate 10 --layout " + layout);
     }
 
     /** Without root, the runner skips the faults of disks and addresses. */
@@ -64,7 +70,7 @@ public class FaultRunTest {
     @Test
     @Tag("swarm")
     void everyFeatureKeepsItsGuaranteesThroughALongMixOfFaults() {
-        run(60, System.currentTimeMillis(), "--tls on --runs 2 --mix features");
+        run(System.currentTimeMillis(), "--tls on --runs 2 --mix features");
     }
 
     @Test
@@ -72,21 +78,29 @@ public class FaultRunTest {
     void transactionalProgramsSurviveTwentyPausesAndIsolationsOfGateways() {
         assumeTrue("root".equals(System.getProperty("user.name")), "Network faults need root");
         run(
-                30,
                 1,
                 "--workload librdkafka --rate 10 --seconds 1 --runs 5 --mix pause-coordinators,isolate-coordinators");
     }
 
     @Test
     @Tag("swarm")
+    void groupsAndTransactionsResumeAfterEveryOrdinaryFault() {
+        assumeLifeCanRun();
+        run(
+                System.currentTimeMillis(),
+                "--layout joined --workload librdkafka --rate 10 --seconds 1 --mix life");
+    }
+
+    @Test
+    @Tag("swarm")
     void theOverviewAgreesWithRealWritesAndReads() {
-        run(15, 1, "--workload log --rate 10 --seconds 1 --mix diagnoses");
+        run(1, "--workload log --rate 10 --seconds 1 --mix diagnoses");
     }
 
     @Test
     @Tag("swarm")
     void healthyGatewaysKeepSlowReadersConnected() {
-        run(15, 1, "--tls on --seconds 180 --mix add-partition,purge");
+        run(1, "--tls on --seconds 180 --mix add-partition,purge");
     }
 
     @ParameterizedTest
@@ -102,31 +116,23 @@ public class FaultRunTest {
                 "Missing program mkfs." + fileSystem);
 
         run(
-                30,
                 System.currentTimeMillis(),
                 "--mix fill-disks,fill-disks-retention,fill-disks-external --file-system "
                         + fileSystem);
     }
 
-    private String run(int minutesMax, long defaultSeed, String options) {
-        return run(directory, List.of(), minutesMax, defaultSeed, options);
+    private String run(long defaultSeed, String options) {
+        return run(directory, List.of(), defaultSeed, options);
     }
 
     /**
      * @param variables each as NAME=VALUE
      */
     public static String run(
-            Path directory,
-            List<String> variables,
-            int minutesMax,
-            long defaultSeed,
-            String options) {
-        // On the SIGTERM of `timeout`, the runner stops its nodes and unmounts their disks.
+            Path directory, List<String> variables, long defaultSeed, String options) {
         List<String> command =
                 new ArrayList<>(
                         List.of(
-                                "timeout",
-                                minutesMax + "m",
                                 "env",
                                 "TAFFRAIL_JAVA_OPTS=-XX:TieredStopAtLevel=1",
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -147,7 +153,7 @@ public class FaultRunTest {
         command.addAll(command.indexOf("env") + 1, variables);
         command.addAll(List.of(options.split(" ")));
 
-        Program run = Program.runWithin((minutesMax + 1) * 60, command.toArray(String[]::new));
+        Program run = Program.runWhilePrinting(SILENCE_MAX, command);
 
         System.out.println(run.output());
         assertThat(run.exitCode()).as("%s", run.output()).isZero();
