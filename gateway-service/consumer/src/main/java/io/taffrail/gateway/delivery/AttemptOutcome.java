@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum AttemptOutcome {
     DELIVERED,
 
-    /** Any other status. */
+    /** Any other status, or an invalid response. */
     FAILED,
 
     /** 502 to 504, or no response to a request that was sent. */

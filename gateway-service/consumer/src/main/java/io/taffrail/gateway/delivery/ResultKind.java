@@ -7,7 +7,7 @@ enum ResultKind {
     /** The endpoint takes no records now. */
     UNAVAILABLE,
 
-    /** A 5xx status, which the next deployment of the receiver may fix. */
+    /** A 5xx status or an invalid response, which the receiver's next deployment may fix. */
     SERVER_ERROR,
 
     TIMEOUT,
@@ -24,7 +24,7 @@ enum ResultKind {
             return UNAVAILABLE;
         }
         if (status == null) {
-            return TIMEOUT;
+            return attempt.outcome() == AttemptOutcome.FAILED ? SERVER_ERROR : TIMEOUT;
         }
         return status / 100 == 5 ? SERVER_ERROR : REJECTED;
     }

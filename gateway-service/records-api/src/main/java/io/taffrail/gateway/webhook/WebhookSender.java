@@ -23,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.apache.hc.client5.http.ClientProtocolException;
 import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -153,6 +154,7 @@ final class WebhookSender implements AutoCloseable {
         String error = null;
         String text = "";
         long retryAfterMs = 0;
+        boolean isInvalid = false;
         try (ClassicHttpResponse response = execute(post)) {
             status = response.getCode();
             Header retryAfter = response.getFirstHeader("Retry-After");
@@ -171,11 +173,15 @@ final class WebhookSender implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             // The status determines the outcome, even if the rest of the response is lost.
             error = status != null ? null : describe(e, post.isCancelled(), body.isSent);
+            isInvalid =
+                    e instanceof MessageConstraintException || e instanceof ClientProtocolException;
         } finally {
             timeout.cancel(false);
         }
         AttemptOutcome withoutStatus =
-                body.isSent ? AttemptOutcome.OVERLOADED : AttemptOutcome.UNREACHABLE;
+                !body.isSent
+                        ? AttemptOutcome.UNREACHABLE
+                        : isInvalid ? AttemptOutcome.FAILED : AttemptOutcome.OVERLOADED;
         return new Attempt(
                 message.id(),
                 message.record(),

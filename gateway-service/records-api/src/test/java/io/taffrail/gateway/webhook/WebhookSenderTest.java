@@ -110,6 +110,16 @@ class WebhookSenderTest {
     }
 
     @Test
+    void anInvalidResponseIsNotAFailedConnection() throws IOException {
+        for (String header :
+                List.of("X: " + "x".repeat(9_000), "Content-Length: many", "no colon")) {
+            Attempt attempt = send(1, "HTTP/1.1 500 Error\r\n" + header + "\r\n\r\n");
+
+            assertThat(attempt.outcome()).as("%s", attempt).isEqualTo(AttemptOutcome.FAILED);
+        }
+    }
+
+    @Test
     void tooManyResponseHeadersAreReportedWithTheLimit() throws IOException {
         assertThat(send(1, "HTTP/1.1 200 OK\r\n" + "X: 1\r\n".repeat(70) + "\r\n").error())
                 .contains("limit of 64 headers");
