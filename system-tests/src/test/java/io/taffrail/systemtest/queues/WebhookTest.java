@@ -238,6 +238,24 @@ class WebhookTest {
     }
 
     @Test
+    void nullRestoresTheDefaultsOfAWebhook() {
+        topic("restored");
+        create("restored", "");
+        JsonNode defaults = get(queue("restored")).get("configs");
+        String removals =
+                "'configs':{'share.delivery.count.limit':null,'share.retry.backoff.ms':null,"
+                        + "'share.retry.backoff.max.ms':null,'share.ordering':null,"
+                        + "'share.isolation.level':null,'errors.deadletterqueue.topic.name':null}";
+
+        call(200, "PUT " + hook("restored"), body("restored", "," + removals));
+        assertThat(get(queue("restored")).get("configs")).isEqualTo(defaults);
+
+        call(200, "PUT " + queue("restored"), "{'configs':{'share.delivery.count.limit':3}}");
+        call(200, "PUT " + queue("restored"), "{" + removals + "}");
+        assertThat(get(queue("restored")).get("configs")).isEqualTo(defaults);
+    }
+
+    @Test
     void aBadRecordIsDeadLetteredAndRedrivenWhileItsKeyWaits() {
         topic("poison");
         receiver.on(

@@ -50,6 +50,27 @@ public final class WebhookDefinitions {
     /** The requested settings of a new webhook, and defaults for those that its group lacks. */
     public List<ConfigChange> withDefaults(Webhook.Id id, List<ConfigChange> requested) {
         MetadataImage image = services.metadata().image();
+        Map<String, String> defaults = defaults(image);
+        defaults.keySet().removeAll(image.configs(ConfigResource.group(id.group())).keySet());
+        requested.forEach(each -> defaults.remove(each.name()));
+        List<ConfigChange> all = new ArrayList<>(requested);
+        defaults.forEach((name, value) -> all.add(new ConfigChange(name, value)));
+        return DeadLetterCopies.addTo(all, image, id.group());
+    }
+
+    /** Replaces each removal with a webhook's default, because a group's would discard records. */
+    public static List<ConfigChange> restoreDefaults(
+            List<ConfigChange> requested, MetadataImage image) {
+        Map<String, String> defaults = defaults(image);
+        return requested.stream()
+                .map(each ->
+                        each.value() == null
+                                ? new ConfigChange(each.name(), defaults.get(each.name()))
+                                : each)
+                .toList();
+    }
+
+    private static Map<String, String> defaults(MetadataImage image) {
         Retries retries = Retries.WEBHOOK_DEFAULTS;
         int attempts =
                 ShareConfigs.DELIVERY_LIMIT.clamp(
@@ -60,16 +81,8 @@ public final class WebhookDefinitions {
         defaults.put(ShareConfigs.RETRY_BACKOFF_MAX_MS, Long.toString(retries.backoffMsMax()));
         defaults.put(ShareConfigs.ORDERING, "key");
         defaults.put(ShareConfigs.ISOLATION_LEVEL, "read_committed");
-        defaults.put(ShareConfigs.DEAD_LETTER_TOPIC, deadLetterTopic());
-        defaults.keySet().removeAll(image.configs(ConfigResource.group(id.group())).keySet());
-        requested.forEach(each -> defaults.remove(each.name()));
-        List<ConfigChange> all = new ArrayList<>(requested);
-        defaults.forEach((name, value) -> all.add(new ConfigChange(name, value)));
-        return DeadLetterCopies.addTo(all, image, id.group());
-    }
-
-    private String deadLetterTopic() {
-        return QueueDefaults.webhookDeadLetterTopic(services.metadata().image());
+        defaults.put(ShareConfigs.DEAD_LETTER_TOPIC, QueueDefaults.webhookDeadLetterTopic(image));
+        return defaults;
     }
 
     /** Checks the settings without applying them. */
@@ -83,7 +96,7 @@ public final class WebhookDefinitions {
         Webhook.Id id = webhook.id();
         Caller caller = webhook.creator();
         return configure(id, changes, caller, false)
-                .flatMap(_ -> createDeadLetterTopic(changes, caller))
+                .flatMap(_ -> createDeadLetterTopic(new QueueCreation(services, caller), changes))
                 .map(_ ->
                         await(image ->
                                 areSet(changes, image.configs(ConfigResource.group(id.group())))))
@@ -123,10 +136,12 @@ public final class WebhookDefinitions {
                         .join();
     }
 
-    private CallResult<Done> createDeadLetterTopic(List<ConfigChange> changes, Caller caller) {
-        String name = deadLetterTopic();
+    /** Creates the default dead-letter topic, if the changes select it. */
+    public static CallResult<Done> createDeadLetterTopic(
+            QueueCreation creation, List<ConfigChange> changes) {
+        String name = QueueDefaults.webhookDeadLetterTopic(creation.services().metadata().image());
         return changes.contains(new ConfigChange(ShareConfigs.DEAD_LETTER_TOPIC, name))
-                ? new QueueCreation(services, caller).createDeadLetterTopic(name)
+                ? creation.createDeadLetterTopic(name)
                 : CallResult.of(Done.DONE);
     }
 

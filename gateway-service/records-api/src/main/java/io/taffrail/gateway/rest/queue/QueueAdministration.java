@@ -12,6 +12,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.queue.DeadLetterCopies;
 import io.taffrail.gateway.queue.QueueCreation;
 import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.webhook.WebhookDefinitions;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.DeadLetterPermissions;
@@ -135,8 +136,17 @@ public final class QueueAdministration {
         }
         ConfigResource resource = ConfigResource.group(group);
         Map<String, String> before = services.metadata().image().configs(resource);
+        MetadataImage current = services.metadata().image();
+        boolean isWebhook =
+                current.access().webhooks().keySet().stream()
+                        .anyMatch(id -> id.group().equals(group));
         List<ConfigChange> changes =
-                DeadLetterCopies.addTo(requested, services.metadata().image(), group);
+                DeadLetterCopies.addTo(
+                        isWebhook
+                                ? WebhookDefinitions.restoreDefaults(requested, current)
+                                : requested,
+                        current,
+                        group);
         Supplier<List<ConfigChange>> withDefaults =
                 () -> {
                     List<ConfigChange> all = new ArrayList<>(changes);
@@ -165,6 +175,9 @@ public final class QueueAdministration {
                         });
         if (!changes.isEmpty()) {
             orProblem(admin.alterConfigs(resource, changes).join());
+            if (isWebhook) {
+                orProblem(WebhookDefinitions.createDeadLetterTopic(creation, changes));
+            }
             // It times out only if another request has changed the same setting, or metadata lags.
             var _ =
                     services.metadata()

@@ -184,7 +184,11 @@ public final class WebhookEndpoint {
         Map<String, String> stored =
                 services.metadata().image().configs(ConfigResource.group(id.group()));
         List<ConfigChange> requested =
-                DeadLetterCopies.addTo(put.configs, services.metadata().image(), id.group());
+                DeadLetterCopies.addTo(
+                        WebhookDefinitions.restoreDefaults(
+                                put.configs, services.metadata().image()),
+                        services.metadata().image(),
+                        id.group());
         List<ConfigChange> changes =
                 before == null ? definitions.withDefaults(id, requested) : requested;
         QueueAdministration.authorizeDeadLetters(
