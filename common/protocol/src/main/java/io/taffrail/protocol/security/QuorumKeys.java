@@ -234,16 +234,15 @@ public final class QuorumKeys {
                     trusted -> {
                         // During a transition, the peers may have another secret or none.
                         if (secret != null && !isTransition && requiresSecret.getAsBoolean()) {
-                            checkProven(presented, secret, trusted);
-                        } else {
-                            try {
-                                usual.run(trusted);
-                            } catch (CertificateException e) {
-                                if (secret == null || !SecretProof.isIn(presented)) {
-                                    throw e;
-                                }
-                                checkProven(presented, secret, trusted);
+                            var _ = SecretProof.verify(presented, secret);
+                        }
+                        try {
+                            usual.run(trusted);
+                        } catch (CertificateException e) {
+                            if (secret == null || !SecretProof.isIn(presented)) {
+                                throw e;
                             }
+                            checkProven(presented, secret, trusted);
                         }
                         Collection<String> controllers = hosts.get();
                         if (!namesAny(presented[0], controllers)) {

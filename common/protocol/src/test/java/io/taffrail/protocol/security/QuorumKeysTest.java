@@ -99,6 +99,22 @@ class QuorumKeysTest {
                 asClient(keys(other, NodeSecret.random(), HOSTS)), "the node secrets differ");
     }
 
+    /** A key store may have separate entries for servers and clients. */
+    @Test
+    void aCertificateOnlyForClientsIsAcceptedWithTheNodeSecret() throws Exception {
+        Path file =
+                authority.issued(
+                        "client",
+                        Authority.SEC1,
+                        "extendedKeyUsage=clientAuth subjectAltName=DNS:c2.example.org");
+        var stores = TlsKeys.ofClient(Authority.settings(file, authority.certificate())).stores();
+        var chain = Certificates.chains(stores.own()).getFirst().toArray(X509Certificate[]::new);
+
+        check(SecretProof.append(chain, secret));
+        assertRejected(chain, "has not proved the node secret");
+        assertRejected(SecretProof.append(chain, NodeSecret.random()), "the node secrets differ");
+    }
+
     @Test
     void anEmailNameIsNoHost() {
         Path user = authority.issued("user", Authority.SEC1, "subjectAltName=email:c1.example.org");
