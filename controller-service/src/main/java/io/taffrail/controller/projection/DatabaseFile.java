@@ -36,6 +36,8 @@ final class DatabaseFile extends SimpleDriverDataSource {
 
     private static final Set<Integer> DAMAGE =
             Set.of(
+                    // H2 stores a table's definition as text, without a checksum.
+                    ErrorCode.COLUMN_NOT_FOUND_1,
                     ErrorCode.FILE_CORRUPTED_1,
                     ErrorCode.FILE_VERSION_ERROR_1,
                     ErrorCode.GENERAL_ERROR_1,

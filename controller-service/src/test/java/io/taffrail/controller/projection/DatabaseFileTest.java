@@ -104,6 +104,18 @@ class DatabaseFileTest {
         }
     }
 
+    @Test
+    void aFileThatOpensWithoutOneOfItsColumnsIsRebuilt() throws Exception {
+        Path file = directory.resolve("projection.mv.db");
+        String content = Files.readString(file, ISO_8859_1);
+        Files.writeString(file, content.replace("APPLIED_INDEX", "APXLIED_INDEX"), ISO_8859_1);
+        try (var source = open(VersionedFile.prepare(directory));
+                var _ = follow(source)) {
+            assertThat(names(source)).hasSize(TOPICS);
+            assertThat(directory).isDirectoryContaining("glob:**.damaged");
+        }
+    }
+
     /** The byte before a short string has its type, which H2 then does not know. */
     private void damageTheNameAfter(String pattern) throws Exception {
         Path file = directory.resolve("projection.mv.db");
