@@ -26,6 +26,9 @@ final class GrowthChecker {
     /** How many of the last weeks must show a trend, if the run is that long. */
     private static final int CONFIRMATIONS = 10;
 
+    /** Growth of this many times the tolerance needs no confirmation. */
+    private static final int UNCONFIRMED_FACTOR = 10;
+
     private static final int PERIODS = 3;
     private static final int CONSTANT_WEEKS = 3;
 
@@ -79,7 +82,7 @@ final class GrowthChecker {
     private GrowthChecker() {}
 
     /**
-     * The measures that were growing at each of the last weeks.
+     * The measures that were growing at each of the last weeks, or fast at the very last.
      *
      * @param weeks the values at the end of each week; a missing value is 0
      * @param last how many of the last weeks must agree
@@ -91,7 +94,13 @@ final class GrowthChecker {
         }
         List<Measure> growing = new ArrayList<>(weeks.getLast().keySet());
         for (int count = first; count <= weeks.size(); count++) {
-            growing.retainAll(growingAfter(weeks.subList(0, count)));
+            growing.retainAll(growingAfter(weeks.subList(0, count), 1));
+        }
+        // One flat week must not hide fast growth.
+        if (weeks.size() > 2 * PERIODS) {
+            growingAfter(weeks, UNCONFIRMED_FACTOR).stream()
+                    .filter(each -> !growing.contains(each))
+                    .forEach(growing::add);
         }
         growing.sort(
                 Comparator.comparing(Measure::kind)
@@ -100,7 +109,7 @@ final class GrowthChecker {
         return growing;
     }
 
-    private static Set<Measure> growingAfter(List<Map<Measure, Long>> weeks) {
+    private static Set<Measure> growingAfter(List<Map<Measure, Long>> weeks, int toleranceFactor) {
         int steps = weeks.size() - 2;
         Map<String, Double> cacheGrowth = new HashMap<>();
         Map<String, Double> socketGrowth = new HashMap<>();
@@ -131,7 +140,9 @@ final class GrowthChecker {
                             };
                     if (!isConstant(measure, weeks)
                             && weeklyGrowth(measure, weeks)
-                                    > kind.tolerated + kind.toleratedShare * value + explained) {
+                                    > toleranceFactor
+                                                    * (kind.tolerated + kind.toleratedShare * value)
+                                            + explained) {
                         growing.add(measure);
                     }
                 });

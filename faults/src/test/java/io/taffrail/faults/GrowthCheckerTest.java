@@ -75,6 +75,16 @@ class GrowthCheckerTest {
     }
 
     @Test
+    void fastGrowthIsFoundDespiteFlatWeeksAndPools() {
+        var sockets = new Measure("node-1", Kind.SOCKETS, "sockets");
+
+        assertThat(check(THREADS, LongStream.of(100, 130, 130, 160, 180, 200, 220)).isClean())
+                .isFalse();
+        assertThat(check(sockets, LongStream.range(0, 7).map(week -> 100 + 36 * week)).isClean())
+                .isFalse();
+    }
+
+    @Test
     void aSingleStepIsNotGrowth() {
         assertThat(check(THREADS, LongStream.of(40, 40, 40, 40, 90, 90, 90)).isClean()).isTrue();
     }
