@@ -21,7 +21,7 @@ sources() (
 forget_deleted_sources() {
   [ -d "$dist" ] || return 0
   if [ ! -f "$built" ] || [ -n "$(awk 'NR == FNR { kept[$0]; next } !($0 in kept)' "$home/target/build.sources" "$built")" ]; then
-    (cd "$home" && find . -name node_modules -prune -o -type d \( -path '*/target/classes' -o -path '*/target/maven-status' \) -prune -exec rm -rf {} +)
+    (cd "$home" && find . -name node_modules -prune -o -type d \( -path '*/target/classes' -o -path '*/target/test-classes' -o -path '*/target/maven-status' \) -prune -exec rm -rf {} +)
   fi
 }
 
@@ -122,15 +122,16 @@ compile() {
   platform >"$lib/platform"
   # Compose mounts these files into containers that run as other users.
   chmod -R a+rX "$home/deploy/observability" 2>/dev/null || true
-  [ -n "${TAFFRAIL_BUILD_WITHOUT_CACHE:-}" ] || build_start_cache
+  [ -n "${TAFFRAIL_BUILD_WITHOUT_CACHE:-}" ] || build_start_cache || true
   mv "$home/target/build.sources" "$built"
 }
 
 # ./test does this beside its first tests.
 build_start_cache() {
   echo "  creating the startup cache" >&2
-  make_start_cache "$start_cache" >"$dist/warm-up.log" 2>&1 </dev/null ||
-    echo "taffrail: could not create the startup cache, so starts will be slower. See target/dist/warm-up.log" >&2
+  make_start_cache "$start_cache" >"$dist/warm-up.log" 2>&1 </dev/null && return
+  echo "taffrail: could not create the startup cache, so starts will be slower. See target/dist/warm-up.log" >&2
+  return 1
 }
 
 build() { # a command that tells whether the build is still needed once this process has the lock
