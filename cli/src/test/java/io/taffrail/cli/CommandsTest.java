@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,7 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void everyCommandPrintsItsHelp() {
         assertThat(paths(Taffrail.commandLine()))
                 .contains(List.of("topic"), List.of("cluster", "kill"))
@@ -170,6 +172,7 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void everyCommandHasAnExampleThatParses() {
         for (Found command : commands("", Taffrail.commandLine())) {
             List<String> examples =

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Generated queries return the same over a topic, with and without filter pushdown, as over the
  * same rows in a DuckDB table. {@code -Dseed=} repeats a run, and {@code -Dqueries=} extends it.
  */
+@Tag("slow")
 class SqlDifferentialTest {
 
     private static final long SEED = Long.getLong("seed", new Random().nextLong());

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node's behaviour when its controller hangs and another one is active. */
+@Tag("slow")
 class HangingControllerTest {
 
     private static final int NODE = 0;

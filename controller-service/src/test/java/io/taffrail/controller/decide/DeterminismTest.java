@@ -32,12 +32,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Applies random commands to two controllers, one of which keeps restarting from a snapshot. */
 class DeterminismTest {
 
     @Test
+    @Tag("slow")
     void controllersThatReadTheSameLogReachTheSameValidImage() {
         for (long seed = 0; seed < 40; seed++) {
             var chance = new Random(seed);

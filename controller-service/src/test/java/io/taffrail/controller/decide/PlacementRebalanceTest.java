@@ -10,6 +10,7 @@ import io.taffrail.kernel.balance.RebalancePlanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +93,7 @@ class PlacementRebalanceTest {
         "3,1,0", "9,1,0", "12,1,0", "9,3,0", "12,2,0", "12,4,0", "3,1,1", "6,1,1", "12,1,1",
         "6,1,6", "6,3,3", "9,3,3", "12,2,2", "12,4,4"
     })
+    @Tag("slow")
     void anEvenClusterCopiesOnlyTheShareOfItsNewBrokers(int count, int racks, int added) {
         for (int partitions : List.of(1, 3, 6, 16, 50)) {
             List<Partition> before = placed(count, racks, 36, partitions, 3, GB);

@@ -31,6 +31,7 @@ import java.util.UUID;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -306,6 +307,7 @@ class ProjectionTest {
     }
 
     @Test
+    @Tag("slow")
     void tenThousandPartitionsAreProjected() {
         ask(new CreateTopic("large", 10_000, 1, List.of(), Map.of()));
         ask(new FenceNode(1, log.image().node(1).epoch()));

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ class DamagedLogTest {
     @TempDir Path directory;
 
     @Test
+    @Tag("slow")
     void aFlippedBitIsRepairedFromTheOthers() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
             controllers.foundWithABroker();

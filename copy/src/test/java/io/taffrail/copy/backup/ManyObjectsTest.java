@@ -23,6 +23,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A target with more objects than a set holds exactly. Its manifests and indexes are files, and the
  * other objects exist only in listings. {@code -Dobjects=5000000} prints the memory for that size.
  */
+@Tag("slow")
 class ManyObjectsTest {
 
     private static final int OBJECTS = Integer.getInteger("objects", 120_000);

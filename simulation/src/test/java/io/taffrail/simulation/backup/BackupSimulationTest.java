@@ -29,6 +29,7 @@ class BackupSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void oneSeed() {
         long seed = Long.getLong("seed", 1);
         assertThat(new BackupSimulation(seed).run()).isEqualTo(new BackupSimulation(seed).run());

@@ -28,6 +28,7 @@ class QueueSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void oneSeed() {
         long seed = Long.getLong("seed", 11);
         assertThat(new QueueSimulation(seed).run()).isEqualTo(new QueueSimulation(seed).run());

@@ -29,6 +29,7 @@ class GatewaySimulationTest {
 
     /** Replays one seed: {@code -Dtest=GatewaySimulationTest#oneSeed -Dseed=…}. */
     @Test
+    @Tag("slow")
     void oneSeed() {
         long seed = Long.getLong("seed", 7L);
         assertThat(new GatewaySimulation(seed).run()).isEqualTo(new GatewaySimulation(seed).run());

@@ -29,6 +29,7 @@ class MemberSimulationTest {
 
     /** Replays one seed: {@code -Dtest=MemberSimulationTest#oneSeed -Dseed=…}. */
     @Test
+    @Tag("slow")
     void oneSeed() {
         long seed = Long.getLong("seed", 28L);
         assertThat(new MemberSimulation(seed).run()).isEqualTo(new MemberSimulation(seed).run());

@@ -47,6 +47,7 @@ class MirrorSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void oneSeed() {
         long seed = Long.getLong("seed", 1);
         assertThat(new MirrorSimulation(seed).run()).isEqualTo(new MirrorSimulation(seed).run());

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.taffrail.standalone.TemporaryDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The options of an embedded cluster, and their documentation. */
@@ -63,6 +64,7 @@ class EmbeddedOptionsTest {
 
     /** Users have this package on their class path, and none of Taffrail's libraries. */
     @Test
+    @Tag("slow")
     void itNeedsOnlyTheJdkAndJUnit() {
         JavaClasses shipped =
                 new ClassFileImporter()

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** Kafka's own consumer, with the KIP-848 protocol. */
 @Tag("system")
-@Tag("smoke")
 class ConsumerProtocolTest {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -75,6 +74,7 @@ class ConsumerProtocolTest {
     }
 
     @Test
+    @Tag("smoke")
     void committedRecordsAreNotReadAgain() throws Exception {
         create("kip848-committed", 3);
         produce("kip848-committed", 30);

@@ -38,7 +38,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs the commands of the command line guides in this process, which avoids starting JVMs. */
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("smoke")
 class CommandPageTest {
 
     private static final String SHOW_FILE = "cat ";
@@ -60,6 +59,7 @@ class CommandPageTest {
     /** Runs first, because the pages show the output of a new cluster. */
     @Test
     @Order(1)
+    @Tag("smoke")
     void everyCommandPrintsTheDocumentedOutput() throws Exception {
         List<ConsoleStep> steps = Manual.COMMANDS.steps();
         var softly = new SoftAssertions();

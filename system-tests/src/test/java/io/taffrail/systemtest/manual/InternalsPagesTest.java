@@ -14,9 +14,11 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The classes and members that the contributors' pages cite exist in the code. */
+@Tag("slow")
 class InternalsPagesTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();

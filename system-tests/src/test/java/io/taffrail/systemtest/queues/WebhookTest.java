@@ -39,7 +39,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Webhooks of a node with ACLs. Each test has a topic, a webhook and a path of the same name. */
 @Tag("system")
-@Tag("smoke")
 class WebhookTest {
 
     private static final String ADMIN = SecuredNode.ADMIN;
@@ -165,6 +164,7 @@ class WebhookTest {
     }
 
     @Test
+    @Tag("smoke")
     void aRecordIsSignedAndItsHeadersStayInTheBody() {
         topic("signed");
         String secret = create("signed", "");
@@ -256,6 +256,7 @@ class WebhookTest {
     }
 
     @Test
+    @Tag("smoke")
     void aBadRecordIsDeadLetteredAndRedrivenWhileItsKeyWaits() {
         topic("poison");
         receiver.on(

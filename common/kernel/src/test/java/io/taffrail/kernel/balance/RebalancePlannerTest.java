@@ -22,6 +22,7 @@ import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Properties of plans for random clusters. {@code -Dseed=} repeats one. */
@@ -269,6 +270,7 @@ class RebalancePlannerTest {
     }
 
     @Test
+    @Tag("slow")
     void everyTopicIsSpreadOverTheBrokers() {
         forSeeds(
                 300,
@@ -370,6 +372,7 @@ class RebalancePlannerTest {
     }
 
     @Test
+    @Tag("slow")
     void newBrokersInEveryRackGetTheirShareOfAllTopicsWithLittleMoreThanTheMinimum() {
         forSeeds(
                 200,

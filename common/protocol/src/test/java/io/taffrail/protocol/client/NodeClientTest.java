@@ -37,6 +37,7 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NodeClientTest {
@@ -162,6 +163,7 @@ class NodeClientTest {
     }
 
     @RepeatedTest(100)
+    @Tag("slow")
     void aClientThatIsClosedWhileItSendsLeavesNoConnectionOpen() throws Exception {
         try (WireServer server = serverOf(0, 2)) {
             var address = new NodeAddress("127.0.0.1", server.port());

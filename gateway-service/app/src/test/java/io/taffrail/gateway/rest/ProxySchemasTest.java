@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transcripts of both versions of Confluent's REST proxy with schemas. */
@@ -172,6 +173,7 @@ class ProxySchemasTest {
     }
 
     @Nested
+    @Tag("slow")
     class Generated extends GeneratedRoundTrips {
         Generated() {
             super(gateway, http);

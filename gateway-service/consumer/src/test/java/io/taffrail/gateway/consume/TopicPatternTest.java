@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,6 +56,7 @@ class TopicPatternTest {
 
     @ParameterizedTest
     @MethodSource("endless")
+    @Tag("slow")
     void endlessBacktrackingIsRejectedAlsoWhenItReadsNoCharacter(String pattern) {
         assertThatThrownBy(() -> new TopicPattern(pattern).newMatcher().test(LONG_NAME))
                 .isInstanceOf(PullRejectedException.class)

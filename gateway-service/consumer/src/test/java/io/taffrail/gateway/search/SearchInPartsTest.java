@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Searches that end early and resume at their returned position. */
@@ -77,6 +78,7 @@ class SearchInPartsTest {
     }
 
     @Test
+    @Tag("slow")
     void noRecordIsMissedOrFoundTwiceHoweverOftenASearchEnds() throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
             Map<TopicPartition, List<PlainRecord>> records = fill("t" + round);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -61,6 +62,7 @@ class KeepaliveTest implements Clock {
         "WHOLE_READS, true, 500",
         "WHOLE_READS, false, 500"
     })
+    @Tag("slow")
     void thePongArrivesInTimeFromThisSpeedUpwards(
             Library library, boolean isMember, int slowestMs) {
         for (int recordMs = slowestMs; recordMs > 0; recordMs = recordMs * 9 / 10) {

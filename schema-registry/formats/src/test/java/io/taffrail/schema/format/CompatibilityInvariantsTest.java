@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,7 @@ class CompatibilityInvariantsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void anUnchangedFieldDoesNotChangeTheVerdictInEitherDirection(SchemaType type)
             throws InvalidSchema {
         int compatible = 0;

@@ -7,6 +7,7 @@ import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.TargetEpoch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cost of a group with a thousand members, in log entries. */
@@ -18,6 +19,7 @@ class ManyMembersTest {
     private final List<Client> clients = new ArrayList<>();
 
     @Test
+    @Tag("slow")
     void aThousandJoinAndSettle() {
         long startNs = System.nanoTime();
         for (int i = 0; i < MEMBERS; i++) {
