@@ -27,7 +27,7 @@ public final class Node {
                 System.setProperty(LAG_INTERVAL, "1s");
                 shared = Standalone.start(options(data));
                 System.clearProperty(LAG_INTERVAL);
-                Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(data)));
+                closeAtExit(shared::close, data);
             } catch (Exception e) {
                 throw new IllegalStateException("the node for the tests did not start", e);
             }
@@ -45,9 +45,14 @@ public final class Node {
                 "--data", data.toString(), "--http-port", "0", "--kafka-port", "0");
     }
 
-    private static void stop(Path data) {
-        shared.close();
-        deleteAll(data);
+    /** Stops a shared node and deletes its directory when the test process ends. */
+    public static void closeAtExit(Runnable stop, Path directory) {
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> {
+                            stop.run();
+                            deleteAll(directory);
+                        }));
     }
 
     public static void deleteAll(Path directory) {

@@ -44,7 +44,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes whose entire data is on small real file systems, which fill up under load. */
 @Tag("system")
-@Tag("alone")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class FullDisksTest {
     private static final String TOPIC = "bulk";
@@ -79,6 +78,7 @@ class FullDisksTest {
     }
 
     @Tag("swarm")
+    @Tag("alone")
     @ParameterizedTest
     @CsvSource({
         "ext4, PRODUCER, RETENTION",
@@ -92,6 +92,7 @@ class FullDisksTest {
     }
 
     @Tag("swarm")
+    @Tag("alone")
     @ParameterizedTest
     @CsvSource({
         "ext4, PRODUCER, RETENTION",
@@ -104,6 +105,7 @@ class FullDisksTest {
 
     /** The commits write three times the space that producers leave. */
     @Tag("swarm")
+    @Tag("alone")
     @ParameterizedTest
     @CsvSource({"100, 19", "8000, 192", "100000, 192"})
     void offsetCommitsContinueOnAFullDisk(int diskMb, int commitsMb) throws Exception {

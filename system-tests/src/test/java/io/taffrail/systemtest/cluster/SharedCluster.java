@@ -3,7 +3,13 @@ package io.taffrail.systemtest.cluster;
 import io.taffrail.standalone.TemporaryDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.ClassDescriptor;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.ClassOrdererContext;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -32,6 +38,19 @@ public final class SharedCluster implements ParameterResolver, BeforeEachCallbac
         public void close() throws IOException {
             cluster.close();
             directory.close();
+        }
+    }
+
+    /** Runs the cluster's users last, so that its idle processes do not slow other tests. */
+    public static final class UsersLast implements ClassOrderer {
+        @Override
+        public void orderClasses(ClassOrdererContext context) {
+            context.getClassDescriptors().sort(Comparator.comparing(UsersLast::isUser));
+        }
+
+        private static boolean isUser(ClassDescriptor test) {
+            return test.findRepeatableAnnotations(ExtendWith.class).stream()
+                    .anyMatch(each -> List.of(each.value()).contains(SharedCluster.class));
         }
     }
 

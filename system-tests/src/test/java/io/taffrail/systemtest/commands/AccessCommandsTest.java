@@ -26,7 +26,6 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.state.Stores;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,12 +44,7 @@ class AccessCommandsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        node = new SecuredCalls(directory);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
+        node = SecuredCalls.shared();
     }
 
     private static Program attempt(String line) {

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.systemtest.SecuredNode;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,11 +13,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What the history records, and who sees it. */
 @Tag("system")
@@ -27,13 +24,8 @@ class HistoryAccessTest {
     private static SecuredCalls node;
 
     @BeforeAll
-    static void start(@TempDir Path directory) throws Exception {
-        node = new SecuredCalls(directory);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
+    static void start() throws Exception {
+        node = SecuredCalls.shared();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import io.taffrail.gateway.webhook.AllowList;
 import io.taffrail.standalone.Standalone;
+import io.taffrail.systemtest.Node;
 import io.taffrail.systemtest.Program;
 import io.taffrail.systemtest.SecuredNode;
 import io.taffrail.systemtest.TaffrailCommand;
@@ -43,6 +44,8 @@ final class SecuredCalls implements AutoCloseable {
 
     private static final String CONNECT_URL = "taffrail.gateway.connect-url";
 
+    private static SecuredCalls shared;
+
     private final Path directory;
     private final HttpServer worker;
     private final List<String> workerChanges = new CopyOnWriteArrayList<>();
@@ -50,6 +53,16 @@ final class SecuredCalls implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<String> strayLogs = new ArrayList<>();
     private final Standalone node;
+
+    /** For tests that use their own names, and add no administrator. */
+    static synchronized SecuredCalls shared() throws Exception {
+        if (shared == null) {
+            Path directory = Files.createTempDirectory("taffrail-test");
+            shared = new SecuredCalls(directory);
+            Node.closeAtExit(shared::close, directory);
+        }
+        return shared;
+    }
 
     SecuredCalls(Path directory) throws Exception {
         this(directory, Map.of());

@@ -50,7 +50,6 @@ import tools.jackson.databind.json.JsonMapper;
  * default heap. {@code -Donly=REGEX} selects requests.
  */
 @Tag("system")
-@Tag("alone")
 class LargestResultsTest {
 
     private static final int AT_ONCE = 4;
@@ -291,12 +290,14 @@ class LargestResultsTest {
 
     @Test
     @Tag("swarm")
+    @Tag("alone")
     void noFormatEndsTheNode() throws Exception {
         sendAll(formats());
     }
 
     @Test
     @Tag("swarm")
+    @Tag("alone")
     void noRouteCrashesTheNode() throws Exception {
         String topics =
                 LargestBodies.expand(

@@ -49,7 +49,6 @@ import org.junit.jupiter.api.io.TempDir;
  * the default heap. Each must get a response, which may be an error.
  */
 @Tag("system")
-@Tag("alone")
 class LargestResponsesTest {
 
     private static final int AT_ONCE = 3;
