@@ -4,6 +4,7 @@ import io.taffrail.faults.CheckResult.Violation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -49,12 +50,14 @@ final class Views {
     void checkCreation(long recordMs) throws IOException, InterruptedException {
         context.cluster().topics().create(name, 1);
         try (var http = context.cluster().endpoints().http()) {
+            // The group has processed the first of two records.
             http.require(
                     "POST",
                     "/transactions",
                     Map.of(
                             "records",
-                                    List.of(
+                                    Collections.nCopies(
+                                            2,
                                             Map.of(
                                                     "topic",
                                                     name,
