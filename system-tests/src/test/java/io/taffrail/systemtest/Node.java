@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.springframework.boot.SpringApplication;
 
 /** One node shared by all tests of this process, because startup dominates a test's time. */
 public final class Node {
@@ -47,12 +48,12 @@ public final class Node {
 
     /** Stops a shared node and deletes its directory when the test process ends. */
     public static void closeAtExit(Runnable stop, Path directory) {
-        Runtime.getRuntime()
-                .addShutdownHook(
-                        new Thread(() -> {
-                            stop.run();
-                            deleteAll(directory);
-                        }));
+        // A hook of the JVM would delete the files while the node is still stopping.
+        SpringApplication.getShutdownHandlers()
+                .add(() -> {
+                    stop.run();
+                    deleteAll(directory);
+                });
     }
 
     public static void deleteAll(Path directory) {
