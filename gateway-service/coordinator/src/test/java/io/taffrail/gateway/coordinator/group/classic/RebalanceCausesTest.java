@@ -2,6 +2,7 @@ package io.taffrail.gateway.coordinator.group.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.wire.GroupRebalances;
 import io.taffrail.protocol.wire.GroupRebalances.Cause;
 import java.util.Objects;
@@ -42,6 +43,7 @@ class RebalanceCausesTest {
     }
 
     private GroupRebalances latest() {
-        return Objects.requireNonNull(transcript.group().recentRebalances().of("g", 0));
+        return Objects.requireNonNull(
+                transcript.group().recentRebalances().of("g", new Moment(0, 0)));
     }
 }
