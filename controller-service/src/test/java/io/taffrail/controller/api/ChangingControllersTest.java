@@ -86,6 +86,9 @@ class ChangingControllersTest {
         name.dropConnections();
         soon().until(() -> node.link.image().appliedIndex() > registered && node.link.isServing());
 
+        // A follower makes the node register again. Otherwise, it could move between two requests,
+        // and wait forever for the stub to unfence it.
+        connectTo(other(log::image, false));
         visit(other(() -> log.image().atIndex(1), true, new CommandReply.Accepted()));
 
         soon().until(node.link::isServing);
@@ -93,13 +96,17 @@ class ChangingControllersTest {
 
     /** Makes the node connect to the other controller, and then corrects the name. */
     private void visit(ControllerNode other) throws IOException {
+        connectTo(other);
+        name.leadTo(active.port());
+    }
+
+    private void connectTo(ControllerNode other) throws IOException {
         name.leadTo(other.port());
         name.dropConnections();
         requestsToOther.set(0);
         int before = name.accepted();
         soon().until(() ->
                 name.accepted() > before && requestsToOther.get() > 12 && !node.link.isServing());
-        name.leadTo(active.port());
     }
 
     private ControllerNode other(Supplier<MetadataImage> image, boolean leads) throws IOException {
