@@ -260,7 +260,7 @@
         <version>3.5.4</version>
         <configuration>
           <!-- Not as a property: one that is nothing but this name comes out empty. -->
-          <argLine>-Dtest.fork=${surefire.forkNumber} -XX:+EnableDynamicAgentLoading -Xmx1g -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.compiler}</argLine>
+          <argLine>-Dtest.fork=${surefire.forkNumber} -XX:+EnableDynamicAgentLoading -Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.compiler}</argLine>
           <!-- The rules name packages, so the classes of libraries need not be read. -->
           <systemPropertyVariables><archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath></systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>

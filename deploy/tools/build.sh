@@ -113,7 +113,7 @@ compile() {
   forget_deleted_sources
   # ./test selects all modules and their tests, so that it compiles only once.
   # shellcheck disable=SC2086
-  run_maven -T 2 -DskipTests $options ${TAFFRAIL_BUILD_OPTIONS--Pquick -pl standalone,cli -am} package
+  run_maven -T 3 -DskipTests $options ${TAFFRAIL_BUILD_OPTIONS--Pquick -pl standalone,cli -am} package
   rm -rf "$dist"
   mkdir -p "$lib"
   # One directory for both, because they share a third of the CLI's jars.

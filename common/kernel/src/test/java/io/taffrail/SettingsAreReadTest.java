@@ -20,9 +20,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every accepted setting has an effect, or is declared to have none. */
+@Tag("slow")
 class SettingsAreReadTest {
 
     private final String code = code();

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The coding conventions that can be checked automatically. Each names the alternative. */
+@Tag("slow")
 class TidyTest {
 
     private static final Map<String, String> INSTEAD_IN_MAIN =

@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An unsynced write that a power loss has torn does not prevent a controller from starting. */
+@Tag("slow")
 class TornLogTest {
 
     private static final int SECTOR_BYTES = 512;

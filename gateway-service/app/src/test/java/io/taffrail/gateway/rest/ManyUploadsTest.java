@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** More concurrent uploads than fit in memory. */
+@Tag("slow")
 class ManyUploadsTest {
 
     private static final String NDJSON = "application/x-ndjson";

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bodies of unknown length: their status, and when they get it. */
 @Timeout(120)
+@Tag("slow")
 class UploadTest {
 
     private static final String NDJSON = "application/x-ndjson";

@@ -11,8 +11,10 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CoordinatorMemoryTest extends ShardsInMemory {
 
     @Override

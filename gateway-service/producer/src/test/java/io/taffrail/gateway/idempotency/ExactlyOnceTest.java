@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Clients retry until they get a response, while gateways are killed between any two steps, keys
  * change owners, and requests and responses are lost.
  */
+@Tag("slow")
 class ExactlyOnceTest {
 
     private static final int GATEWAYS = 3;

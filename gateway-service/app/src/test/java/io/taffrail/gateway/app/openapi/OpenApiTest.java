@@ -18,12 +18,14 @@ import java.util.Set;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The OpenAPI document has every route, with types that real requests and responses match. */
+@Tag("slow")
 class OpenApiTest {
     /** Pages and the routes of libraries. A controller adds its own routes where it runs. */
     private static final String NOT_DESCRIBED =

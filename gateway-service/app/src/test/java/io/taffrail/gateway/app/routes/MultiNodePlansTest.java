@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The plans of destructive routes that need several brokers or controllers. The system test {@code
  * DestructiveOperationsTest} covers all other routes, and checks that none is missing.
  */
+@Tag("slow")
 class MultiNodePlansTest {
 
     private static final String CLUSTER = "/v3/clusters/local";

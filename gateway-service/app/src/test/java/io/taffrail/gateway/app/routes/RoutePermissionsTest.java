@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -164,6 +165,7 @@ class RoutePermissionsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
+    @Tag("slow")
     void everyRouteRequiresItsPermission(Route route) throws Exception {
 
         boolean isOpen = route.requirement() instanceof RouteRequirement.Public;
