@@ -86,9 +86,6 @@ class ChangingControllersTest {
         name.dropConnections();
         soon().until(() -> node.link.image().appliedIndex() > registered && node.link.isServing());
 
-        // A follower makes the node register again. Otherwise, it could move between two requests,
-        // and wait forever for the stub to unfence it.
-        connectTo(other(log::image, false));
         visit(other(() -> log.image().atIndex(1), true, new CommandReply.Accepted()));
 
         soon().until(node.link::isServing);
@@ -96,6 +93,8 @@ class ChangingControllersTest {
 
     /** Makes the node connect to the other controller, and then corrects the name. */
     private void visit(ControllerNode other) throws IOException {
+        // A follower makes the node register again. It could otherwise move between two requests.
+        connectTo(other(log::image, false));
         connectTo(other);
         name.leadTo(active.port());
     }
