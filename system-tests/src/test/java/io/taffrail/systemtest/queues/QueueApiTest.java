@@ -137,6 +137,10 @@ class QueueApiTest {
     }
 
     private static Map<String, Object> kafka() {
+        return kafka(node);
+    }
+
+    static Map<String, Object> kafka(Standalone node) {
         return Map.of(
                 "bootstrap.servers",
                 node.bootstrapServers(),
@@ -233,9 +237,24 @@ class QueueApiTest {
     }
 
     @Test
+    void nullRestoresTheDefaultsOfAQueue() {
+        String queue = topic("restored", "0");
+        JsonNode defaults = call(201, "PUT " + queue, "{}").get("configs");
+        String removals =
+                "{'configs':{'errors.deadletterqueue.topic.name':null,"
+                        + "'share.isolation.level':null,'share.retry.backoff.ms':null}}";
+        call(200, "PUT " + queue, "{'configs':{'errors.deadletterqueue.topic.name':''}}");
+
+        assertThat(call(200, "PUT " + queue, removals).get("configs")).isEqualTo(defaults);
+        assertThat(call(201, "PUT " + queue + "-new", removals).get("configs")).isEqualTo(defaults);
+        call(200, "POST " + queue + "/reject", receipts(receive(queue, "wait=20s").get(0), ""));
+        awaitCount(queue, "dead_lettered", 1);
+    }
+
+    @Test
     void invalidRequestsNameTheirCauseAndLockNothing() {
         String queue = topic("invalid", "0");
-        call(201, "PUT " + queue, "{'configs':{'errors.deadletterqueue.topic.name':null}}");
+        call(201, "PUT " + queue, "{'configs':{'errors.deadletterqueue.topic.name':''}}");
         for (String row :
                 List.of(
                         "POST /receive?limit=1001||1 to 1000",

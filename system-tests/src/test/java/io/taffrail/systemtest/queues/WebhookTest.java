@@ -226,11 +226,12 @@ class WebhookTest {
     }
 
     @Test
-    void theDefaultDeadLetterTopicGetsNoCopiesFromAnEarlierSetting() {
+    void theDefaultDeadLetterTopicGetsNoCopiesFromAnEarlierSetting() throws Exception {
         topic("leftover");
         String copy = "errors.deadletterqueue.copy.record.enable";
-        String configs = "{'" + copy + "':true,'errors.deadletterqueue.topic.name':null}";
-        call(201, "PUT " + queue("leftover"), "{'configs':" + configs + "}");
+        try (var fixture = new QueueFixture(QueueApiTest.kafka(node), group("leftover"))) {
+            fixture.set(copy + "=true");
+        }
 
         create("leftover", "");
 

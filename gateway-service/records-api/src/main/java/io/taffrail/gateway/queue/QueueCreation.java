@@ -44,9 +44,30 @@ public record QueueCreation(QueueServices services, Caller caller) {
                 .map(isInUse -> isInUse ? List.of() : missing(topic, group, requested));
     }
 
-    private List<ConfigChange> missing(String topic, String group, List<ConfigChange> requested) {
+    /** Replaces each removal with a queue's default, because a group's would discard records. */
+    public List<ConfigChange> restoreDefaults(String topic, List<ConfigChange> requested) {
+        return replaceRemovals(requested, defaultsOn(topic));
+    }
+
+    /** A setting that has no entry in the defaults is still removed. */
+    public static List<ConfigChange> replaceRemovals(
+            List<ConfigChange> requested, Map<String, String> defaults) {
+        return requested.stream()
+                .map(each ->
+                        each.value() == null
+                                ? new ConfigChange(each.name(), defaults.get(each.name()))
+                                : each)
+                .toList();
+    }
+
+    private Map<String, String> defaultsOn(String topic) {
         Map<String, String> defaults = new TreeMap<>(QueueDefaults.of(services.metadata().image()));
         defaults.remove(ShareConfigs.DEAD_LETTER_TOPIC, topic);
+        return defaults;
+    }
+
+    private List<ConfigChange> missing(String topic, String group, List<ConfigChange> requested) {
+        Map<String, String> defaults = defaultsOn(topic);
         // The unchanged defaults of an unused group may be expiring, so they are stored again.
         if (!QueueDefaults.areAllSettingsOf(group, services.metadata().image())) {
             defaults.keySet().removeAll(settings(services.metadata().image(), group).keySet());

@@ -61,13 +61,7 @@ public final class WebhookDefinitions {
     /** Replaces each removal with a webhook's default, because a group's would discard records. */
     public static List<ConfigChange> restoreDefaults(
             List<ConfigChange> requested, MetadataImage image) {
-        Map<String, String> defaults = defaults(image);
-        return requested.stream()
-                .map(each ->
-                        each.value() == null
-                                ? new ConfigChange(each.name(), defaults.get(each.name()))
-                                : each)
-                .toList();
+        return QueueCreation.replaceRemovals(requested, defaults(image));
     }
 
     private static Map<String, String> defaults(MetadataImage image) {

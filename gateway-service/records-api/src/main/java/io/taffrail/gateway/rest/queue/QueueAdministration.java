@@ -144,7 +144,7 @@ public final class QueueAdministration {
                 DeadLetterCopies.addTo(
                         isWebhook
                                 ? WebhookDefinitions.restoreDefaults(requested, current)
-                                : requested,
+                                : creation.restoreDefaults(topic, requested),
                         current,
                         group);
         Supplier<List<ConfigChange>> withDefaults =
