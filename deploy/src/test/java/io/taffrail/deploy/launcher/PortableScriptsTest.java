@@ -113,7 +113,7 @@ class PortableScriptsTest {
         assertThat(test.exitCode()).isOne();
         assertThat(test.output())
                 .containsOnlyOnce("apt-get install")
-                .containsPattern("install .* maven .* shellcheck .* kcat .* wrk prometheus");
+                .containsPattern("install .* maven .* shellcheck .* kcat .* caddy .*prometheus");
     }
 
     @Test
