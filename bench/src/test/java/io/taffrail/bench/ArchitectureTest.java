@@ -23,6 +23,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "io.taffrail.bench.load",
                         "io.taffrail.bench.capacity",
+                        "io.taffrail.bench.producer",
                         "io.taffrail.bench.sockets",
                         "io.taffrail.bench.subscribers")
                 .should()

@@ -1,6 +1,7 @@
 package io.taffrail.bench.capacity;
 
 import io.taffrail.bench.LoadOptions;
+import io.taffrail.bench.Server;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.taffrail.bench.capacity;
 
+import io.taffrail.bench.Server;
 import io.taffrail.bench.capacity.RequestReplay.Script;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.taffrail.bench.capacity;
+package io.taffrail.bench;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,25 +8,25 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The processes of a node or a cluster, and their Linux counters. */
-record Server(String name, String bootstrap, List<String> pids) {
+public record Server(String name, String bootstrap, List<String> pids) {
     private static final long TICK_US = 10_000;
 
-    record Counters(long cpuUs, long switches, long diskBytes) {}
+    public record Counters(long cpuUs, long switches, long diskBytes) {}
 
     /** Parses {@code name=host:port/pid/pid}. */
-    static Server parse(String text) {
+    public static Server parse(String text) {
         List<String> parts = List.of(text.split("[=/]", -1));
         return new Server(parts.get(0), parts.get(1), parts.subList(2, parts.size()));
     }
 
-    void pin(String cores) throws IOException, InterruptedException {
+    public void pin(String cores) throws IOException, InterruptedException {
         for (String pid : pids) {
             // The command fails if a thread exits while it runs.
             run("taskset", "-apc", cores, pid);
         }
     }
 
-    static void run(String... command) throws IOException, InterruptedException {
+    public static void run(String... command) throws IOException, InterruptedException {
         new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -34,7 +34,7 @@ record Server(String name, String bootstrap, List<String> pids) {
                 .waitFor();
     }
 
-    Counters counters() throws IOException {
+    public Counters counters() throws IOException {
         long ticks = 0;
         long switches = 0;
         long diskBytes = 0;
@@ -52,7 +52,7 @@ record Server(String name, String bootstrap, List<String> pids) {
     }
 
     /** The CPU time of the JIT compilers' current threads. */
-    long compilerUs() throws IOException {
+    public long compilerUs() throws IOException {
         long ticks = 0;
         for (String pid : pids) {
             try (Stream<Path> threads = Files.list(Path.of("/proc", pid, "task"))) {
@@ -86,7 +86,7 @@ record Server(String name, String bootstrap, List<String> pids) {
     }
 
     /** Starts counting system calls with perf, which slows the server down. */
-    Process countSystemCalls(int seconds) throws IOException {
+    public Process countSystemCalls(int seconds) throws IOException {
         return new ProcessBuilder(
                         "perf",
                         "stat",
