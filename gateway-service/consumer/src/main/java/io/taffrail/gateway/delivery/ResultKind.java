@@ -7,7 +7,9 @@ enum ResultKind {
     /** The endpoint takes no records now. */
     UNAVAILABLE,
 
-    /** A 5xx status or an invalid response, which the receiver's next deployment may fix. */
+    /**
+     * A 5xx status, or a broken or invalid response, which a deployment of the receiver may fix.
+     */
     SERVER_ERROR,
 
     TIMEOUT,
@@ -20,21 +22,20 @@ enum ResultKind {
         if (attempt.outcome() == AttemptOutcome.DELIVERED) {
             return DELIVERED;
         }
-        if (isUnavailable(attempt, timeoutMs)) {
+        if (isUnavailable(attempt)) {
             return UNAVAILABLE;
         }
         if (status == null) {
-            return attempt.outcome() == AttemptOutcome.FAILED ? SERVER_ERROR : TIMEOUT;
+            return attempt.durationNs() < timeoutMs * 1_000_000 ? SERVER_ERROR : TIMEOUT;
         }
         return status / 100 == 5 ? SERVER_ERROR : REJECTED;
     }
 
-    private static boolean isUnavailable(Attempt attempt, long timeoutMs) {
+    private static boolean isUnavailable(Attempt attempt) {
         return switch (attempt.outcome()) {
             case THROTTLED, GONE, UNREACHABLE -> true;
-            // Without a status, only a broken connection ends a request before its timeout.
-            case OVERLOADED ->
-                    attempt.status() != null || attempt.durationNs() < timeoutMs * 1_000_000;
+            // Without a status, the record itself may have crashed its handler.
+            case OVERLOADED -> attempt.status() != null;
             case DELIVERED, FAILED -> false;
         };
     }

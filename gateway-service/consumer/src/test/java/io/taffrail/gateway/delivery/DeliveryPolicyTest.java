@@ -666,8 +666,8 @@ class DeliveryPolicyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"15000, RELEASE", "20, RETURN"})
-    void aTimeoutSpendsAnAttemptAndABrokenConnectionDoesNot(long durationMs, Action action) {
+    @ValueSource(longs = {20, 15_000})
+    void aRequestWithoutAResponseSpendsAnAttemptAndSlowsNoOtherKey(long durationMs) {
         var attempt =
                 new Attempt(
                         "id",
@@ -681,7 +681,8 @@ class DeliveryPolicyTest {
                         0);
 
         assertThat(policy.finish(policy.start(1, 0), attempt, RETRIES, 0).action())
-                .isEqualTo(action);
+                .isEqualTo(Action.RELEASE);
+        assertThat(policy.isSlowed()).isFalse();
     }
 
     @Test
