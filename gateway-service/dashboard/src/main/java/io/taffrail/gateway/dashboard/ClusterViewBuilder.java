@@ -239,7 +239,7 @@ record ClusterViewBuilder(
                 rates.bytesInPerS(),
                 rates.bytesOutPerS(),
                 sample == null ? Map.of() : sample.disks(),
-                states.since(node, now).wallMs());
+                now.wallMs() - now.msSince(states.since(node, now)));
     }
 
     private Gateway gateway(NodeImage node) {
