@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param maintenanceMs the interval of log maintenance: deferred syncs, file deletion and
  *     checkpoints
  * @param diskFreeBytesMin the free space below which producers are rejected; -1 for the default
+ * @param pieceBytes the bytes of a busy log that are synced at a time
  * @param acceptedLosses the tokens of the startup checks that the operator overrides
  */
 public record BrokerConfig(
@@ -46,9 +47,12 @@ public record BrokerConfig(
         Map<String, String> properties,
         long maintenanceMs,
         long diskFreeBytesMin,
+        int pieceBytes,
         Set<String> acceptedLosses) {
 
     private static final int GATEWAY_IDS_FROM = 1000;
+    private static final int PIECE_BYTES_MIN = 512;
+    private static final int PIECE_BYTES_MAX = 16 << 20;
 
     public BrokerConfig {
         if (nodeId < 0 || nodeId >= GATEWAY_IDS_FROM) {
@@ -66,6 +70,11 @@ public record BrokerConfig(
                     "taffrail.broker.disk-free-bytes-min is "
                             + diskFreeBytesMin
                             + ": use 0 or more, or -1 for the default");
+        }
+        if (pieceBytes < PIECE_BYTES_MIN || pieceBytes > PIECE_BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "taffrail.broker.piece-bytes is %d: use %d to %d"
+                            .formatted(pieceBytes, PIECE_BYTES_MIN, PIECE_BYTES_MAX));
         }
         if (loops < 1) {
             throw new IllegalArgumentException("loops is " + loops + ": use at least 1");

@@ -9,6 +9,7 @@ import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.volume.OpenFiles;
+import io.taffrail.broker.storage.volume.TailPool;
 import io.taffrail.broker.tier.Bucket;
 import io.taffrail.broker.tier.TierLimits;
 import io.taffrail.kernel.access.AccessRules;
@@ -83,6 +84,11 @@ public interface BrokerEnvironment {
     Disk disk();
 
     StorageLimits storageLimits();
+
+    /** The memory for the newest bytes of busy logs. Called once. */
+    default TailPool newTailPool() {
+        return TailPool.none();
+    }
 
     /** Opens the object store without waiting for it; null if the broker has none. Called once. */
     default @Nullable Bucket newBucket() {

@@ -11,6 +11,7 @@ import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.directory.ThreadedCommit;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.volume.OpenFiles;
+import io.taffrail.broker.storage.volume.TailPool;
 import io.taffrail.broker.storage.volume.VolumeLimits;
 import io.taffrail.broker.tier.Bucket;
 import io.taffrail.kernel.access.AccessRules;
@@ -89,7 +90,15 @@ public record MachineEnvironment(
     @Override
     public StorageLimits storageLimits() {
         return new StorageLimits(
-                Journal.Size.DEFAULT, VolumeLimits.BY_SIZE, OpenFiles.ofProcess(), ERASE_MS);
+                Journal.Size.DEFAULT.withPieces(config.pieceBytes()),
+                VolumeLimits.BY_SIZE,
+                OpenFiles.ofProcess(),
+                ERASE_MS);
+    }
+
+    @Override
+    public TailPool newTailPool() {
+        return TailPool.ofDirectMemory(pool(NodeMemory.Use.LOG_TAILS));
     }
 
     @Override

@@ -53,7 +53,8 @@ final class Recovery {
                         config.diskFreeBytesMin(),
                         storage.reserveBytes(),
                         storage.openFiles(),
-                        work.deletions());
+                        work.deletions(),
+                        environment.newTailPool());
         LogDirs dirs =
                 LogDirs.open(
                         disk,

@@ -109,7 +109,7 @@ final class DiskFaults {
         return onLoopDevices(
                 Fault.of(
                         name,
-                        on + ": ext4 shut down without its journal",
+                        on + ": the file system shut down without its journal",
                         context -> losePower(context, nodes(context, kinds))),
                 kinds);
     }

@@ -15,25 +15,31 @@ final class Disks implements AutoCloseable {
 
     private static final List<String> FILE_SYSTEMS = List.of("ext4", "xfs", "btrfs");
     private static final Disk SMALL = new Disk("tmpfs", 400 << 20);
-    private static final Disk LOOP = new Disk("ext4", 2L << 30);
+    private static final long LOOP_BYTES = 2L << 30;
 
-    /** EXT4_IOC_SHUTDOWN with NOLOGFLUSH: stops all writes, as a power loss does. */
+    /**
+     * EXT4_IOC_SHUTDOWN or XFS_IOC_GOINGDOWN, with NOLOGFLUSH: stops all writes, as a power loss
+     * does.
+     */
     private static final String SHUT_DOWN =
             "import fcntl,os,struct,sys;"
                     + "fcntl.ioctl(os.open(sys.argv[1],os.O_RDONLY),0x8004587d,struct.pack('I',2))";
 
     private final FaultCluster cluster;
     private final Disk fillable;
+    private final Disk loop;
     private final Map<Node, Disk> moved = new LinkedHashMap<>();
 
     private record Disk(String fileSystem, long bytes) {}
 
     /**
-     * @param fileSystem the file system of the disks that a topic fills
+     * @param fileSystem the file system of the loop devices
      */
     Disks(FaultCluster cluster, String fileSystem) {
         this.cluster = cluster;
         this.fillable = new Disk(fileSystem, FILLABLE_BYTES);
+        // btrfs cannot be shut down.
+        this.loop = new Disk(fileSystem.equals("xfs") ? "xfs" : "ext4", LOOP_BYTES);
     }
 
     static boolean areAvailable() {
@@ -54,11 +60,9 @@ final class Disks implements AutoCloseable {
         move(nodes, SMALL);
     }
 
-    /**
-     * Restarts the nodes with their data on ext4, which the kernel makes read-only after an error.
-     */
+    /** Restarts the nodes with their data on file systems that can be frozen and shut down. */
     void moveToLoop(List<Node> nodes) throws IOException, InterruptedException {
-        move(nodes, LOOP);
+        move(nodes, loop);
     }
 
     /** Restarts the nodes with their data on small disks with the selected file system. */
@@ -150,6 +154,11 @@ final class Disks implements AutoCloseable {
     /** Triggers an error in the node's file system, so that the kernel makes it read-only. */
     void makeReadOnly(Node node) throws IOException, InterruptedException {
         requireMoved(node);
+        if (loop.fileSystem().equals("xfs")) {
+            // XFS responds to an error by shutting down.
+            ExternalCommand.run("python3", "-c", SHUT_DOWN, node.data().toString());
+            return;
+        }
         String device =
                 ExternalCommand.run("findmnt", "-n", "-o", "SOURCE", node.data().toString())
                         .strip();
@@ -177,10 +186,12 @@ final class Disks implements AutoCloseable {
     /** Checks the file system of a stopped node, as at boot, and mounts it again. */
     void remount(Node node) throws IOException, InterruptedException {
         unmount(node);
-        // Exit statuses 1 and 2 mean that errors were corrected.
-        ExternalCommand.run(
-                "bash", "-c", "e2fsck -fy \"$0\" || [ $? -le 2 ]", image(node).toString());
-        mount(node, LOOP);
+        if (loop.fileSystem().equals("ext4")) {
+            // Exit statuses 1 and 2 mean that errors were corrected.
+            ExternalCommand.run(
+                    "bash", "-c", "e2fsck -fy \"$0\" || [ $? -le 2 ]", image(node).toString());
+        }
+        mount(node, loop);
     }
 
     /** A killed process keeps its files open for a moment after it has left the process list. */

@@ -45,6 +45,8 @@ final class NodeSettings {
                 Map.entry("KAFKA_GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS", "1000"),
                 Map.entry("KAFKA_GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS", "1000"),
                 Map.entry("KAFKA_LOG_RETENTION_CHECK_INTERVAL_MS", "2000"),
+                // Even the slow clients of a run then keep their logs' newest bytes in memory.
+                Map.entry("TAFFRAIL_BROKER_PIECEBYTES", "512"),
                 Map.entry("TAFFRAIL_ALERTS_TOPIC", Monitor.ALERTS_TOPIC),
                 Map.entry("TAFFRAIL_ALERTS_DELAY", "1s"),
                 Map.entry("TAFFRAIL_ALERTS_LAG", "*=5s"),
@@ -73,6 +75,8 @@ final class NodeSettings {
                 // The nodes do not notice a step of their clocks at the same moment.
                 Map.entry(
                         "KAFKA_LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS", Long.toString(Long.MAX_VALUE)),
+                // The census would see the pool and its files come and go.
+                Map.entry("TAFFRAIL_BROKER_PIECEBYTES", "1048576"),
                 Map.entry("TAFFRAIL_GATEWAY_CONSUMERINSTANCETIMEOUT", "15s"),
                 Map.entry("TAFFRAIL_CONTROLLER_SNAPSHOTENTRIES", "200"),
                 Map.entry("TAFFRAIL_CONTROLLER_FOLLOWEDEVENTSMAX", "200"),

@@ -21,8 +21,7 @@ public final class ProducerLoad {
     private static final int WARM_UP_SECONDS = 2;
     private static final int WARM_UP_ROUNDS_MAX = 60;
 
-    /** 5 % of a core. */
-    private static final long IDLE_COMPILER_US = WARM_UP_SECONDS * 50_000L;
+    private static final double IDLE_COMPILER_CORES = 0.15;
 
     private ProducerLoad() {}
 
@@ -79,8 +78,10 @@ public final class ProducerLoad {
         var self = new Server("client", "", List.of(String.valueOf(ProcessHandle.current().pid())));
         for (int round = 0; round < WARM_UP_ROUNDS_MAX; round++) {
             long beforeUs = server.compilerUs() + self.compilerUs();
+            long beganNs = System.nanoTime();
             clients.round(WARM_UP_SECONDS);
-            if (server.compilerUs() + self.compilerUs() - beforeUs < IDLE_COMPILER_US) {
+            long compilingUs = server.compilerUs() + self.compilerUs() - beforeUs;
+            if (compilingUs < IDLE_COMPILER_CORES * (System.nanoTime() - beganNs) / 1000) {
                 return;
             }
         }

@@ -54,6 +54,7 @@ public final class SmallBlocksBroker {
                         Map.of("log.retention.check.interval.ms", "500"),
                         500,
                         -1,
+                        1 << 20,
                         Set.of());
         var security =
                 new NodeSecurity(Map.of(), NodeTrust.NONE, Clock.system(), () -> AccessImage.EMPTY);

@@ -100,6 +100,7 @@ public class BrokerConfiguration {
                 properties.kafka(),
                 properties.maintenanceMs(),
                 properties.diskFreeBytesMin(),
+                properties.pieceBytes(),
                 Set.copyOf(properties.acceptLoss()));
     }
 

@@ -30,6 +30,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param diskFreeBytesMin the free disk space, in bytes, below which a log directory rejects
  *     producers; -1 for a sixteenth of the disk, up to 64 MB. Any amount above that default is
  *     reported as used space
+ * @param pieceBytes how many bytes of a busy log are written and synced at a time, from 512 to 16
+ *     MB. Larger pieces need fewer syncs, but delay other writes for longer
  * @param acceptLoss tokens from start-up errors about a missing disk, an older copy or older
  *     metadata. Each token overrides that one error and accepts the data loss that it describes
  *     (docs/guides/recovery.md)
@@ -50,5 +52,6 @@ public record BrokerProperties(
         @DefaultValue("0") int loops,
         @DefaultValue("5000") long maintenanceMs,
         @DefaultValue("-1") long diskFreeBytesMin,
+        @DefaultValue("1048576") int pieceBytes,
         @DefaultValue List<String> acceptLoss,
         @DefaultValue Map<String, String> kafka) {}

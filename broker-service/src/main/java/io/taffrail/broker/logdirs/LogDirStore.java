@@ -100,6 +100,11 @@ public final class LogDirStore implements LogStore {
                     replayed.frames(),
                     directory.path());
         }
+        if (replayed.isLastIncomplete()) {
+            LOG.warn(
+                    "the last frame of the journal in {} is incomplete, and was not restored. After a power loss, its records had not been acknowledged. Otherwise the disk has damaged it, and this broker may have lost them",
+                    directory.path());
+        }
     }
 
     @Override
@@ -452,9 +457,13 @@ public final class LogDirStore implements LogStore {
         }
     }
 
-    /** Measures free space and restores the disks' reserves. Do not call on a partition's loop. */
+    /**
+     * Measures free space, restores the disks' reserves, and takes back what idle logs hold. Do not
+     * call on a partition's loop.
+     */
     public void refreshSpace() {
         inEachDirectory(each -> each.volume().refreshSpace());
+        inEachDirectory(each -> each.volume().busyFiles().tick());
     }
 
     /** Erases the records of deleted logs from the journals. Do not call on a partition's loop. */

@@ -37,6 +37,9 @@ public final class SimBrokerIncarnation {
     private static final int PARTITION_LOOPS = 2;
     private static final long MAINTENANCE_MS = 2_000;
 
+    /** Unused, because {@link SimEnvironment} has its own sizes. */
+    private static final int PIECE_BYTES = 512;
+
     /** Short enough to take effect within a run. */
     private static final Map<String, String> INTERVALS =
             Map.of(
@@ -98,6 +101,7 @@ public final class SimBrokerIncarnation {
                 settings,
                 MAINTENANCE_MS,
                 0,
+                PIECE_BYTES,
                 Set.of());
     }
 

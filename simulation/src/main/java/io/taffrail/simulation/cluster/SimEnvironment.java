@@ -11,6 +11,7 @@ import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.volume.OpenFiles;
+import io.taffrail.broker.storage.volume.TailPool;
 import io.taffrail.broker.tier.Bucket;
 import io.taffrail.broker.tier.TierLimits;
 import io.taffrail.kernel.access.AccessRules;
@@ -26,6 +27,7 @@ import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.server.ApiRouter;
 import io.taffrail.simulation.disk.SimDisk;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class SimEnvironment implements BrokerEnvironment {
 
     /** Small enough to wrap around within a run. */
-    private static final Journal.Size JOURNAL = new Journal.Size(3, 16 << 10, 8 << 10);
+    private static final Journal.Size JOURNAL = new Journal.Size(3, 16 << 10, 8 << 10, 128);
 
     private static final int MAILBOX_LIMIT = 100_000;
     private static final int OPEN_FILES_MAX = 4;
@@ -106,6 +108,11 @@ final class SimEnvironment implements BrokerEnvironment {
     @Override
     public StorageLimits storageLimits() {
         return new StorageLimits(JOURNAL, 0, new OpenFiles(OPEN_FILES_MAX), ERASE_MS);
+    }
+
+    @Override
+    public TailPool newTailPool() {
+        return new TailPool(64, new SharedPool(2048), ByteBuffer::allocate);
     }
 
     @Override

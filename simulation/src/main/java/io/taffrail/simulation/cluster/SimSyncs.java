@@ -13,6 +13,7 @@ final class SimSyncs extends GroupCommit {
 
     private final SimWork threads;
     private boolean isCommitDue;
+    private boolean isCheckpointDue;
 
     SimSyncs(LogDirectory directory, Clock clock, DiskObserver observer, SimWork threads) {
         super(directory, clock, observer);
@@ -32,7 +33,13 @@ final class SimSyncs extends GroupCommit {
 
     @Override
     protected void wakeCheckpointer() {
-        threads.execute(this::checkpoint);
+        if (!isCheckpointDue) {
+            isCheckpointDue = true;
+            threads.execute(() -> {
+                isCheckpointDue = false;
+                checkpoint();
+            });
+        }
     }
 
     @Override

@@ -34,6 +34,7 @@ public class SimDisk implements Disk {
     private int bootCount;
     private int syncsUntilFailure = -1;
     private boolean hasFailed;
+    private boolean hasChannels;
     private LongSupplier clock = () -> 0;
 
     public SimDisk(RandomGenerator random) {
@@ -66,6 +67,15 @@ public class SimDisk implements Disk {
         Path parent = path.getParent();
         SimDirectory holder = parent == null ? null : directories.get(parent);
         return holder == null || holder.hasDirectory(nameOf(path));
+    }
+
+    /** Lets files be transferred to a socket, instead of only read. */
+    public void enableChannels() {
+        hasChannels = true;
+    }
+
+    boolean hasChannels() {
+        return hasChannels;
     }
 
     public void capacityBytes(long bytes) {
@@ -134,7 +144,7 @@ public class SimDisk implements Disk {
         long used = 0;
         for (SimDirectory directory : directories.values()) {
             for (SimInode inode : directory.files()) {
-                used += inode.size;
+                used += Math.max(inode.size, inode.allocatedBytes);
             }
         }
         return used;
@@ -279,6 +289,43 @@ public class SimDisk implements Disk {
     @Override
     public boolean isSameVolume(Path first, Path second) {
         return true;
+    }
+
+    @Override
+    public boolean canPreallocate(Path directory) {
+        return true;
+    }
+
+    @Override
+    public boolean preallocate(Path file, long position, long bytes) {
+        SimInode inode = inodeOrNull(file);
+        long takenBytes = inode == null ? 0 : Math.max(inode.size, inode.allocatedBytes);
+        if (inode == null || isOutOfSpace() || position + bytes - takenBytes > freeBytes()) {
+            return false;
+        }
+        // Space after a gap does not help the next append.
+        inode.allocatedBytes = Math.max(takenBytes, position <= takenBytes ? position + bytes : 0);
+        return true;
+    }
+
+    @Override
+    public void releasePreallocated(Path file) {
+        if (inodeOrNull(file) instanceof SimInode inode) {
+            inode.allocatedBytes = 0;
+        }
+    }
+
+    private @Nullable SimInode inodeOrNull(Path file) {
+        SimDirectory directory = parentOf(file);
+        return directory == null ? null : directory.fileOrNull(nameOf(file));
+    }
+
+    /** The space that files have taken beyond their ends. */
+    public long preallocatedBytes() {
+        return directories.values().stream()
+                .flatMap(directory -> directory.files().stream())
+                .mapToLong(inode -> Math.max(0, inode.allocatedBytes - inode.size))
+                .sum();
     }
 
     @Override

@@ -5,11 +5,13 @@ import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.disk.SharedChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** An open file of a {@link SimDisk}. Like a file descriptor, it is invalid after a crash. */
-final class SimFile implements AppendFile {
+final class SimFile implements AppendFile, SharedChannel {
 
     private final SimDisk disk;
     private final Path path;
@@ -42,7 +44,8 @@ final class SimFile implements AppendFile {
         for (int i = 0; i < count; i++) {
             total += buffers[i].remaining();
         }
-        int fitting = disk.writableBytes(total);
+        int allocated = Math.clamp(inode.allocatedBytes - inode.size, 0, total);
+        int fitting = allocated + disk.writableBytes(total - allocated);
         byte[] bytes = new byte[fitting];
         int at = 0;
         for (int i = 0; i < count; i++) {
@@ -61,7 +64,7 @@ final class SimFile implements AppendFile {
     public int read(ByteBuffer target, long position) throws IOException {
         checkUsable();
         int count = (int) Math.min(target.remaining(), Math.max(0, inode.size - position));
-        target.put(inode.content, (int) position, count);
+        target.put(inode.content, (int) Math.min(position, inode.size), count);
         return count;
     }
 
@@ -97,8 +100,26 @@ final class SimFile implements AppendFile {
 
     @Override
     public @Nullable SharedChannel channelOrNull() {
+        return disk.hasChannels() ? this : null;
+    }
+
+    @Override
+    public long transferTo(long position, long bytes, WritableByteChannel target)
+            throws IOException {
+        ByteBuffer copy = ByteBuffer.allocate(Math.toIntExact(bytes));
+        if (read(copy, position) == 0) {
+            throw new IOException(path + " ends at " + inode.size);
+        }
+        return target.write(copy.flip());
+    }
+
+    @Override
+    public @Nullable FileChannel tryPin(long position, long bytes) {
         return null;
     }
+
+    @Override
+    public void unpin() {}
 
     @Override
     public void close() {

@@ -16,6 +16,9 @@ final class SimInode {
     byte[] content = new byte[256];
     int size;
 
+    /** The end of the space that was taken in advance. */
+    long allocatedBytes;
+
     private long lastModifiedMs;
 
     private byte[] durable = new byte[0];
@@ -42,6 +45,7 @@ final class SimInode {
 
     void truncate(int newSize) {
         if (newSize < size) {
+            allocatedBytes = 0;
             Arrays.fill(content, newSize, size, (byte) 0);
             size = newSize;
             unsynced.add(new Change(newSize, new byte[0], true));
@@ -79,6 +83,7 @@ final class SimInode {
         byte[] found = replay(random);
         content = Arrays.copyOf(found, Math.max(found.length, 256));
         size = found.length;
+        allocatedBytes = 0;
         durable = found;
         unsynced.clear();
     }

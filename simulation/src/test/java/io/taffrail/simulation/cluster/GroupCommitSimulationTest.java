@@ -37,15 +37,21 @@ class GroupCommitSimulationTest {
     @ParameterizedTest(name = "{0}")
     @Tag("slow")
     @CsvSource({
-        "a sync in place does not reach the disk, segment.SegmentFile, sync",
-        "a bulk group is dropped, directory.GroupCommit, syncInPlace",
-        "a bulk group never ends, directory.GroupCommit, onSyncedInPlace",
-        "a postponed log is forgotten, directory.GroupCommit, resume",
-        "a truncated log that was synced in place stays in the journal, journal.Journal, forget",
-        "a truncation does not limit the running sync, log.LogSync, onTruncated",
+        "a sync in place does not reach the disk, segment.SegmentFile, sync, NOTHING",
+        "a truncated log that was synced in place stays in the journal, journal.Journal, forget, NOTHING",
+        "a truncation does not limit the running sync, log.LogSync, onTruncated, NOTHING",
+        "a sync leaves the tail in memory, segment.BufferedFile, write, NOTHING",
+        "a tail is written after its truncation, segment.BufferedFile, writeThrough, NOTHING",
+        "a buffer is reused during a read, segment.TailChunks, retain, NOTHING",
+        "a tail is held without disk space, segment.SegmentFile, preallocate, TRUE",
+        "an idle log keeps its memory, segment.BufferedFile, onTick, NOTHING",
+        "a tail stays in memory when syncs are deferred, segment.Segment, drain, NOTHING",
+        "frames become obsolete before their segments are synced, journal.UnsyncedSegments, add, NOTHING",
+        "a paced sync does not reach the disk, segment.SegmentFile, syncJournaled, NOTHING",
     })
-    void aPlantedBugIsFound(String what, String className, String methodName) throws Exception {
-        var mutant = new MutantLoader("broker.storage." + className, methodName, Behaviour.NOTHING);
+    void aPlantedBugIsFound(String what, String className, String methodName, Behaviour behaviour)
+            throws Exception {
+        var mutant = new MutantLoader("broker.storage." + className, methodName, behaviour);
         BugHunt.in(GroupCommitSimulation.class, mutant).mustFind(what, 500);
     }
 

@@ -85,7 +85,7 @@ final class Crashes {
     private void judgeEnd(long end, long endBefore, boolean isKill) {
         long synced = model.synced();
         require(
-                !isKill || end >= endBefore,
+                !isKill || stage.poolBytes > 0 || end >= endBefore,
                 "a kill took what was written after " + end + " up to " + endBefore);
         require(
                 end >= synced,

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The journal's guarantees, on a disk that loses all unsynced data. */
@@ -188,7 +189,7 @@ class JournalTest {
             commit(orders, FRAMES_OF_A_FILE);
             commit(payments, 1);
         });
-        directory.journal().checkpoint();
+        directory.journal().syncOld();
         commit(payments, 1);
 
         losePowerAndStart();
@@ -344,7 +345,7 @@ class JournalTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 60, 200, 4099})
-    void aDamagedJournalIsReportedAndNotReplayed(int damagedByte) throws IOException {
+    void aDamagedJournalIsReported(int damagedByte) throws IOException {
         for (int i = 0; i < 2; i++) {
             append(orders, 3);
             append(payments, 3);
@@ -367,8 +368,45 @@ class JournalTest {
             assertThat(directory.replayed().frames())
                     .as("the last one might have been written when the power went")
                     .isEqualTo(1);
+            assertThat(directory.replayed().isLastIncomplete()).isTrue();
         }
         assertThat(orders.view().endOffset()).isLessThan(7);
+    }
+
+    @Test
+    void aDamagedFrameCostsOnlyItsOwnTails() throws IOException {
+        commit(payments, 1);
+        commit(orders, 1);
+        commit(payments, 1);
+        disk.crash();
+        disk.flipBit(journalFile(0), 4096 + 60, 3);
+
+        start();
+
+        assertThat(directory.replayed().damage()).contains("1 of the 3 required frames");
+        assertThat(orders.view().endOffset()).isEqualTo(1);
+        assertThat(payments.view().endOffset()).isEqualTo(3);
+    }
+
+    /** The frames are: a tail of each log, both copies of the discard entry, and another tail. */
+    @ParameterizedTest
+    @CsvSource({"2, 2, 3", "3, 3, 3", "2, 3, 1"})
+    void aDamagedDiscardEntryRevivesNoTruncatedRecord(
+            int firstDamaged, int lastDamaged, int paymentsEnd) throws IOException {
+        commit(payments, 1);
+        commit(orders, 1);
+        orders.truncateTo(1, NOW_MS);
+        commit(payments, 1);
+        disk.crash();
+        for (int frame = firstDamaged; frame <= lastDamaged; frame++) {
+            disk.flipBit(journalFile(0), frame * 4096 + 60, 3);
+        }
+
+        start();
+
+        assertThat(directory.replayed().damage()).isNotNull();
+        assertThat(orders.view().endOffset()).isEqualTo(1);
+        assertThat(payments.view().endOffset()).isEqualTo(paymentsEnd);
     }
 
     @Test

@@ -8,9 +8,12 @@ import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.broker.storage.volume.OpenFiles;
+import io.taffrail.broker.storage.volume.TailPool;
 import io.taffrail.broker.storage.volume.VolumeLimits;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.simulation.disk.SimDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
@@ -28,7 +31,7 @@ final class Stage {
     static final PartitionName PARTITION = new PartitionName("orders", 0);
 
     /** Small, so that the journal wraps around within a run. */
-    private static final Journal.Size JOURNAL = new Journal.Size(3, 8 << 10, 8 << 10);
+    private static final Journal.Size JOURNAL = new Journal.Size(3, 8 << 10, 8 << 10, 400);
 
     private static final Path ROOT = Path.of("/data");
     private static final UUID TOPIC_ID = new UUID(1, 2);
@@ -45,6 +48,9 @@ final class Stage {
 
     /** Syncs are frequent and segments are long, so that the journal fills up. */
     final boolean isSteady;
+
+    /** The memory for the tail of the log, which can then be written behind; often none. */
+    final int poolBytes;
 
     private final LogConfig config;
     private final long reserveBytes;
@@ -65,6 +71,7 @@ final class Stage {
         hasTransactions = seed % 3 == 0;
         reserveBytes = seed % 5 == 0 ? 4096 : 0;
         openFilesMax = seed % 2 == 0 ? 2 : 100;
+        poolBytes = seed % 7 < 3 ? 0 : (int) (seed % 7) * 512;
         producers = new Producers(random, hasTransactions);
         hasFullDisks = random.nextBoolean();
         hasFailingSyncs = random.nextInt(4) == 0;
@@ -91,7 +98,11 @@ final class Stage {
                         failed -> {},
                         JOURNAL,
                         new VolumeLimits(
-                                0, reserveBytes, new OpenFiles(openFilesMax), Runnable::run));
+                                0,
+                                reserveBytes,
+                                new OpenFiles(openFilesMax),
+                                Runnable::run,
+                                new TailPool(64, new SharedPool(poolBytes), ByteBuffer::allocate)));
         if (directory.replayed().bytes() > 0) {
             mark(Mark.PUT_BACK);
         }

@@ -70,8 +70,12 @@ final class Syncs {
         } else {
             task.run();
         }
+        if (stage.poolBytes > 0 && journal.syncPiece() && stage.disk.preallocatedBytes() > 0) {
+            stage.mark(Mark.WRITTEN_BEHIND);
+        }
         if (stage.random.nextInt(6) == 0) {
-            journal.checkpoint();
+            journal.syncOld();
+            journal.grow();
         }
     }
 
@@ -96,6 +100,7 @@ final class Syncs {
             if (stage.random.nextInt(4) == 0) {
                 erase();
             }
+            stage.directory().volume().busyFiles().tick();
             if (stage.directory().checkpoint(name -> -1)) {
                 stage.model.durableStart(stage.view().logStartOffset());
             }

@@ -3,6 +3,7 @@ package io.taffrail.broker.storage.directory;
 import io.taffrail.broker.storage.journal.CommitPlan;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.journal.SyncTask;
+import io.taffrail.broker.storage.journal.WriteOnce;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.runtime.Clock;
@@ -19,8 +20,8 @@ import java.util.function.Consumer;
 /**
  * Makes the logs of a directory durable, so that loops never wait for a disk. The committer writes
  * all waiting tails to the {@link Journal} while the next ones accumulate. Logs that need their own
- * files synced run in parallel, and do not delay the journal. So does a <em>bulk group</em>: large
- * tails that are synced in place and together, and thus written only once.
+ * files synced run in parallel, and do not delay the journal. The checkpointer syncs the journaled
+ * segments in the background.
  *
  * <p>This class makes the decisions. A subclass only provides the threads ({@link ThreadedCommit}),
  * or the events of a simulation.
@@ -34,16 +35,13 @@ public abstract class GroupCommit implements LogSyncs {
     private final LogDirectory directory;
     private final Journal journal;
     private final CommitPlan plan;
+    private final WriteOnce writeOnce;
     private final Clock clock;
     private final DiskObserver observer;
 
     // Guarded by this.
     private List<Sync> waiting = new ArrayList<>();
     private final Set<Loop> aboutToWake = new HashSet<>();
-    private int bulkGroups;
-
-    /** The logs that accumulate the next bulk group. Their syncs have not begun. */
-    private final Map<PartitionLog, Postponed> postponed = new LinkedHashMap<>();
 
     /**
      * Written under the lock: a sync that started after the threads had stopped would never run.
@@ -51,10 +49,6 @@ public abstract class GroupCommit implements LogSyncs {
     private volatile boolean closed;
 
     private record Sync(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced) {}
-
-    private record Postponed(Loop loop, Runnable onSynced) {}
-
-    private record FollowUp(Loop loop, Runnable action) {}
 
     /**
      * @param observer receives the duration of each sync
@@ -64,7 +58,11 @@ public abstract class GroupCommit implements LogSyncs {
         this.clock = clock;
         this.observer = observer;
         journal = directory.journal();
-        plan = new CommitPlan(journal.roomBytes());
+        writeOnce = new WriteOnce(clock.nanoTime());
+        plan =
+                new CommitPlan(
+                        journal.roomBytes(),
+                        bytes -> writeOnce.onLargeTail(bytes, clock.nanoTime()));
     }
 
     /** Makes the committer call {@link #commitWaiting} soon. */
@@ -81,14 +79,6 @@ public abstract class GroupCommit implements LogSyncs {
 
     @Override
     public synchronized void request(PartitionLog log, Loop loop, Runnable onSynced) {
-        if (bulkGroups > 0 && plan.isBulk(log.unsyncedTailBytes())) {
-            postponed.put(log, new Postponed(loop, onSynced));
-        } else {
-            begin(log, loop, onSynced);
-        }
-    }
-
-    private synchronized void begin(PartitionLog log, Loop loop, Runnable onSynced) {
         // After this is closed, closing a log makes it durable.
         SyncTask task = closed ? null : log.beginSync();
         if (task == null) {
@@ -135,48 +125,8 @@ public abstract class GroupCommit implements LogSyncs {
         if (syncs.isEmpty()) {
             return false;
         }
-        List<Sync> bulk = plan.bulkGroup(syncs, Sync::task);
-        if (!bulk.isEmpty()) {
-            syncInPlace(bulk);
-            syncs.removeAll(Set.copyOf(bulk));
-        }
         plan.frames(syncs, Sync::task).forEach(this::commit);
         return true;
-    }
-
-    /** Simultaneous syncs share the disk's cache flushes and the file system's commits. */
-    private void syncInPlace(List<Sync> group) {
-        synchronized (this) {
-            bulkGroups++;
-        }
-        var followUps = new ArrayList<FollowUp>(group.size());
-        for (Sync sync : group) {
-            runFileSync(() ->
-                    onSyncedInPlace(new FollowUp(sync.loop, outcome(sync)), followUps, group));
-        }
-    }
-
-    private void onSyncedInPlace(FollowUp followUp, List<FollowUp> followUps, List<Sync> group) {
-        synchronized (this) {
-            followUps.add(followUp);
-            if (followUps.size() < group.size()) {
-                return;
-            }
-            bulkGroups--;
-            postponed.forEach(
-                    (log, each) -> followUps.add(new FollowUp(each.loop, () -> resume(log, each))));
-            postponed.clear();
-        }
-        onLoops(followUps);
-    }
-
-    /** Does not postpone it again, or the groups of another loop could starve it. */
-    private void resume(PartitionLog log, Postponed request) {
-        begin(log, request.loop, request.onSynced);
-        if (!log.isSyncing()) {
-            // Something else has made the log durable, such as a truncation.
-            request.onSynced.run();
-        }
     }
 
     private void commit(List<Sync> syncs) {
@@ -200,30 +150,32 @@ public abstract class GroupCommit implements LogSyncs {
         }
     }
 
-    /** Syncs the segments in the journal's full files, so that commits rarely wait for that. */
+    /** Does one step of each kind of background work, and wakes the checkpointer for the next. */
     protected final void checkpoint() {
         try {
-            journal.checkpoint();
+            long beganNs = clock.nanoTime();
+            if (journal.syncPiece()) {
+                writeOnce.onPieceSynced(beganNs, clock.nanoTime());
+            }
+            journal.syncOld();
+            journal.grow();
+            if (journal.needsCheckpoint() && !closed) {
+                wakeCheckpointer();
+            }
         } catch (DiskFullException e) {
-            // No file descriptor was available. The next commit retries.
+            // No space or no file descriptor was available. The next commit retries.
         } catch (IOException e) {
             directory.fail(e);
         }
     }
 
     /** One task for each loop: waking it for each log would cost as much CPU time as the sync. */
-    private static void onLoops(List<FollowUp> followUps) {
-        Map<Loop, List<Runnable>> byLoop = new LinkedHashMap<>(2);
-        for (FollowUp each : followUps) {
-            byLoop.computeIfAbsent(each.loop, _ -> new ArrayList<>()).add(each.action);
-        }
-        byLoop.forEach((loop, actions) -> loop.execute(() -> actions.forEach(Runnable::run)));
-    }
-
     private static void onLoops(List<Sync> syncs, Consumer<Sync> action) {
-        var followUps = new ArrayList<FollowUp>(syncs.size());
-        syncs.forEach(sync -> followUps.add(new FollowUp(sync.loop, () -> action.accept(sync))));
-        onLoops(followUps);
+        Map<Loop, List<Sync>> byLoop = new LinkedHashMap<>(2);
+        for (Sync each : syncs) {
+            byLoop.computeIfAbsent(each.loop, _ -> new ArrayList<>()).add(each);
+        }
+        byLoop.forEach((loop, own) -> loop.execute(() -> own.forEach(action)));
     }
 
     private void syncFiles(Sync sync) {

@@ -3,6 +3,7 @@ package io.taffrail.broker.storage.journal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /**
  * Decides which logs are made durable through the journal. The journal writes their bytes a second
@@ -15,45 +16,27 @@ public final class CommitPlan {
      */
     private static final int LONG_TAIL_DIVISOR = 4;
 
-    /** 12 kB of a 1 MB frame, so that a full batch of Kafka's producer is bulk data. */
-    private static final int BULK_TAIL_DIVISOR = 85;
-
-    // A sync in place costs as much as journaling 128 kB for the group and 24 kB for each file.
-    private static final int GROUP_COST_DIVISOR = 8;
-    private static final int FILE_COST_DIVISOR = 43;
+    /** 12 kB of a 1 MB frame, so that a full batch of Kafka's producer is large. */
+    private static final int LARGE_TAIL_DIVISOR = 85;
 
     private final int roomBytes;
+    private final IntPredicate isWrittenOnce;
 
     /**
      * @param roomBytes the payload capacity of a journal frame
+     * @param isWrittenOnce gets the size of each large tail; see {@link WriteOnce}
      */
-    public CommitPlan(int roomBytes) {
+    public CommitPlan(int roomBytes, IntPredicate isWrittenOnce) {
         this.roomBytes = roomBytes;
+        this.isWrittenOnce = isWrittenOnce;
     }
 
     public boolean isForJournal(SyncTask task) {
         LogTail tail = task.tail();
-        return tail != null && tail.bytes() <= roomBytes / LONG_TAIL_DIVISOR;
-    }
-
-    /** Whether such a tail can be in a bulk group. Smaller writers never wait for one. */
-    public boolean isBulk(int tailBytes) {
-        return tailBytes >= roomBytes / BULK_TAIL_DIVISOR
-                && tailBytes <= roomBytes / LONG_TAIL_DIVISOR;
-    }
-
-    /** The waiting syncs with bulk tails, or none if the journal is cheaper for them. */
-    public <T> List<T> bulkGroup(List<T> waiting, Function<T, SyncTask> taskOf) {
-        var group = new ArrayList<T>(0);
-        long savedBytes = -roomBytes / GROUP_COST_DIVISOR;
-        for (T each : waiting) {
-            LogTail tail = taskOf.apply(each).tail();
-            if (tail != null && isBulk(tail.bytes())) {
-                group.add(each);
-                savedBytes += tail.bytes() - roomBytes / FILE_COST_DIVISOR;
-            }
+        if (tail == null || tail.bytes() < roomBytes / LARGE_TAIL_DIVISOR) {
+            return tail != null;
         }
-        return savedBytes > 0 ? group : List.of();
+        return !isWrittenOnce.test(tail.bytes()) && tail.bytes() <= roomBytes / LONG_TAIL_DIVISOR;
     }
 
     /** Splits the waiting syncs into frames, in order. */

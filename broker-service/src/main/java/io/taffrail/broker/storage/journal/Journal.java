@@ -1,6 +1,6 @@
 package io.taffrail.broker.storage.journal;
 
-import io.taffrail.broker.storage.segment.Segment;
+import io.taffrail.broker.storage.journal.UnsyncedSegments.Backlog;
 import io.taffrail.broker.storage.volume.FreeSpace;
 import io.taffrail.broker.storage.volume.Volume;
 import io.taffrail.kernel.disk.DiskFullException;
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the tails of many logs durable with one sync of one file. Syncing each log would cost a
- * write and a file system journal commit per log. The bytes are still written to the segments,
- * where readers find them; after a crash, {@link JournalReplay} restores what the segments have
- * lost.
+ * write and a file system journal commit per log. The bytes are also written to the segments, by a
+ * busy log only later; after a crash, {@link JournalReplay} restores what the segments lack.
  *
  * <p>The journal cycles through a few files. A file is reused once the segments whose tails it
- * holds have been synced, which {@link #checkpoint} does ahead of time on a separate thread. Before
- * a log drops data that may be in the journal, {@link #forget} ensures that it is not replayed.
+ * holds have been synced, which a separate thread does ahead of time; see {@link UnsyncedSegments}.
+ * Before a log drops data that may be in the journal, {@link #forget} ensures that it is not
+ * replayed.
  *
  * <p>Thread-safe.
  */
@@ -36,9 +36,19 @@ public final class Journal {
      * @param regionCount the number of files, at least three
      * @param regionBytes the maximum size of each file
      * @param frameBytes the maximum size of one commit, at most a region
+     * @param pieceBytes the bytes of a busy segment that are synced at a time
      */
-    public record Size(int regionCount, int regionBytes, int frameBytes) {
+    public record Size(int regionCount, int regionBytes, int frameBytes, int pieceBytes) {
         public static final Size DEFAULT = new Size(4, 64 << 20, 1 << 20);
+
+        /** With pieces of the size of a frame. */
+        public Size(int regionCount, int regionBytes, int frameBytes) {
+            this(regionCount, regionBytes, frameBytes, frameBytes);
+        }
+
+        public Size withPieces(int bytes) {
+            return new Size(regionCount, regionBytes, frameBytes, bytes);
+        }
 
         /** Shrinks the files if they would take more than a sixteenth of the disk. */
         public Size within(long diskBytes) {
@@ -46,7 +56,10 @@ public final class Journal {
             return diskBytes == 0
                     ? this
                     : new Size(
-                            regionCount, Math.clamp(fitting, frameBytes, regionBytes), frameBytes);
+                            regionCount,
+                            Math.clamp(fitting, frameBytes, regionBytes),
+                            frameBytes,
+                            pieceBytes);
         }
     }
 
@@ -54,20 +67,28 @@ public final class Journal {
     private final Path path;
     private final UUID id;
     private final Size size;
-    private final List<JournalRegion> regions = new ArrayList<>();
+    private final UnsyncedSegments unsynced;
 
     /** The logs that may be in a frame. Read without the lock. */
     private final Set<String> logs = ConcurrentHashMap.newKeySet();
 
+    /** Empty until the first commit. */
+    private volatile List<JournalRegion> regions = List.of();
+
+    /** The position at which the last frame ends, across all cycles. */
+    private volatile long position;
+
     private volatile Executor syncThreads = Runnable::run;
+    private volatile boolean isHugePageTried;
     private @Nullable JournalFrame frame;
-    private int current;
+    private long rotations;
+    private volatile int current;
     private long nextSequence = 1;
 
     /** Frames before this one may hold records of deleted logs. */
     private long eraseBeforeSequence;
 
-    private @Nullable IOException failure;
+    private volatile @Nullable IOException failure;
 
     /**
      * @param directory the log directory; nothing is written to it before the first commit
@@ -78,6 +99,7 @@ public final class Journal {
         this.path = directory.resolve(DIRECTORY);
         this.id = id;
         this.size = size;
+        this.unsynced = new UnsyncedSegments(size);
     }
 
     /** The journal ID in a file name, or null if it is not the name of a journal file. */
@@ -137,7 +159,7 @@ public final class Journal {
         } catch (IOException e) {
             throw failed(e);
         }
-        tails.forEach(regions.get(current)::holds);
+        unsynced.add(tails, nextSequence - 1, position - frameBytes);
         return frameBytes;
     }
 
@@ -151,11 +173,7 @@ public final class Journal {
             return;
         }
         // Without the lock first, so that commits do not wait for a large sync.
-        try {
-            SegmentSyncs.sync(segmentsOf(log), Runnable::run);
-        } catch (IOException e) {
-            throw failed(e);
-        }
+        sync(unsynced.takeOf(log));
         while (true) {
             try {
                 discard(log);
@@ -166,10 +184,6 @@ public final class Journal {
                 }
             }
         }
-    }
-
-    private synchronized List<Segment> segmentsOf(String log) {
-        return regions.stream().flatMap(each -> each.segmentsOf(log).stream()).distinct().toList();
     }
 
     /**
@@ -185,7 +199,7 @@ public final class Journal {
         try {
             long sequence = leaveErasedRegion();
             if (sequence > 0) {
-                checkpoint();
+                syncBefore(sequence, 1);
                 eraseBefore(sequence);
             }
         } catch (DiskFullException e) {
@@ -200,19 +214,29 @@ public final class Journal {
         if (!regions.isEmpty() && regions.get(current).firstSequence() < eraseBeforeSequence) {
             rotate();
         }
-        return eraseBeforeSequence;
+        // The previous file may also have later frames, which are erased with it.
+        return eraseBeforeSequence == 0 || regions.isEmpty()
+                ? 0
+                : regions.get(current).firstSequence();
     }
 
-    private synchronized void eraseBefore(long sequence) throws IOException {
-        if (regions.isEmpty()) {
-            return;
-        }
+    private void eraseBefore(long sequence) throws IOException {
         // Recovery requires the older frames until a new frame marks them as obsolete.
-        write(begin(JournalFrame.ALIGNMENT), List.of());
+        writeEmptyFrame();
         for (JournalRegion region : regions) {
-            region.eraseBefore(sequence);
+            while (region.eraseSome(sequence)) {
+                throwIfFailed();
+            }
         }
-        eraseBeforeSequence = eraseBeforeSequence == sequence ? 0 : eraseBeforeSequence;
+        synchronized (this) {
+            eraseBeforeSequence = eraseBeforeSequence <= sequence ? 0 : eraseBeforeSequence;
+        }
+    }
+
+    private synchronized void writeEmptyFrame() throws IOException {
+        if (!regions.isEmpty()) {
+            write(begin(JournalFrame.ALIGNMENT), List.of());
+        }
     }
 
     private synchronized void discard(String log) throws IOException {
@@ -222,23 +246,29 @@ public final class Journal {
         }
         throwIfFailed();
         try {
-            SegmentSyncs.sync(segmentsOf(log), Runnable::run);
-            try {
-                writeForget(log);
-            } catch (DiskFullException e) {
-                if (!regions.get(current).isBegun()) {
-                    throw e;
-                }
-                // The next file's first block is already allocated, and the discard lets the log
-                // free space.
-                rotate();
-                writeForget(log);
-            }
+            sync(unsynced.takeOf(log));
+            // Twice, so that one damaged frame cannot hide it from recovery.
+            writeDiscard(log);
+            writeDiscard(log);
         } catch (IOException e) {
             throw failed(e);
         }
         regions.forEach(each -> each.forget(log));
         logs.remove(log);
+    }
+
+    private void writeDiscard(String log) throws IOException {
+        try {
+            writeForget(log);
+        } catch (DiskFullException e) {
+            if (regions.get(current).endPosition() == 0) {
+                throw e;
+            }
+            // The next file's first block is already allocated, and the discard lets the log free
+            // space.
+            rotate();
+            writeForget(log);
+        }
     }
 
     private void writeForget(String log) throws IOException {
@@ -258,13 +288,14 @@ public final class Journal {
         if (!regions.get(current).hasRoom(frameBytes)) {
             rotate();
         }
-        next.begin(id, nextSequence, oldest());
+        next.begin(id, nextSequence, unsynced.oldestSequence(nextSequence));
         return next;
     }
 
     private void write(JournalFrame next, List<String> names) throws IOException {
         regions.get(current).write(next.finished(), names);
         nextSequence++;
+        position = rotations * size.regionBytes() + regions.get(current).endPosition();
     }
 
     /**
@@ -291,16 +322,8 @@ public final class Journal {
             }
             throw e;
         }
-        regions.addAll(opened);
+        regions = List.copyOf(opened);
         regions.get(0).beginAt(nextSequence);
-    }
-
-    private long oldest() {
-        long oldest = regions.get(current).firstSequence();
-        for (JournalRegion region : regions) {
-            oldest = region.isCheckpointed() ? oldest : Math.min(oldest, region.firstSequence());
-        }
-        return oldest;
     }
 
     /**
@@ -309,15 +332,23 @@ public final class Journal {
      */
     private void rotate() throws IOException {
         int next = (current + 1) % regions.size();
-        checkpoint(regions.get(next));
-        checkpoint(regions.get((next + 1) % regions.size()));
+        syncBefore(
+                regions.get((next + 2) % regions.size()).firstSequence(),
+                SegmentSyncs.STEP_SEGMENTS);
         regions.get(next).beginAt(nextSequence);
         current = next;
+        rotations++;
     }
 
-    /** Builds later frames in memory that the disk reads faster. Call it after a commit. */
-    void useHugePage() {
-        HugePages.allocate(size.frameBytes()).ifPresent(this::buildFramesIn);
+    /**
+     * Builds later frames in memory that the disk reads faster. Only a busy journal is worth the
+     * time and memory.
+     */
+    void useHugePageIfBusy() {
+        if (!isHugePageTried && position > size.regionBytes() / 4) {
+            isHugePageTried = true;
+            HugePages.allocate(size.frameBytes()).ifPresent(this::buildFramesIn);
+        }
     }
 
     private synchronized void buildFramesIn(ByteBuffer buffer) {
@@ -329,57 +360,76 @@ public final class Journal {
         syncThreads = threads;
     }
 
-    /** Whether {@link #checkpoint} has work to do. */
-    public synchronized boolean needsCheckpoint() {
-        return failure == null && nextUnsynced() != null;
+    /** Whether {@link #syncPiece}, {@link #syncOld} or {@link #grow} has work to do. */
+    public boolean needsCheckpoint() {
+        return failure == null && (unsynced.hasDue() || nextToGrow() != null);
     }
 
-    private synchronized @Nullable JournalRegion nextUnsynced() {
-        for (int i = 1; i < regions.size(); i++) {
-            JournalRegion region = regions.get((current + i) % regions.size());
-            if (!region.isCheckpointed()) {
+    /** Syncs one busy segment; false if none is due. Commits may run concurrently. */
+    public boolean syncPiece() throws IOException {
+        List<Backlog> piece = unsynced.takePiece();
+        if (!sync(piece)) {
+            return false;
+        }
+        piece.getFirst().segment().expectPieces(size.pieceBytes());
+        return true;
+    }
+
+    /** Syncs segments that have waited long; false if none is due. Commits may run concurrently. */
+    public boolean syncOld() throws IOException {
+        return sync(unsynced.takeOld());
+    }
+
+    /** Syncs the segments that depend on a frame before that one, that many at a time. */
+    private void syncBefore(long sequence, int segmentsMax) throws IOException {
+        while (sync(unsynced.takeBefore(sequence, segmentsMax))) {
+            // Each step records its progress.
+        }
+    }
+
+    private boolean sync(List<Backlog> step) throws IOException {
+        if (step.isEmpty()) {
+            return false;
+        }
+        throwIfFailed();
+        try {
+            SegmentSyncs.sync(step.stream().map(Backlog::segment).toList(), syncThreads);
+        } catch (IOException e) {
+            throw failed(e);
+        }
+        unsynced.onSynced(step);
+        return true;
+    }
+
+    /** Extends the files by one step; false if they are large enough for now. */
+    public boolean grow() throws IOException {
+        JournalRegion region = nextToGrow();
+        if (region == null) {
+            return false;
+        }
+        throwIfFailed();
+        try {
+            disk.space().admit(FreeSpace.Writer.PRODUCER, region.stepBytes());
+            region.grow();
+        } catch (IOException e) {
+            throw failed(e);
+        }
+        return true;
+    }
+
+    /** Keeps as much space ready as the frames have taken so far. */
+    private @Nullable JournalRegion nextToGrow() {
+        List<JournalRegion> all = regions;
+        long endPosition = position % size.regionBytes();
+        long missingBytes = endPosition + Math.min(position, size.regionBytes());
+        for (int i = 0; i < all.size() && missingBytes > 0 && !disk.space().isLow(); i++) {
+            JournalRegion region = all.get((current + i) % all.size());
+            if (region.preparedBytes() < Math.min(missingBytes, size.regionBytes())) {
                 return region;
             }
+            missingBytes -= size.regionBytes();
         }
         return null;
-    }
-
-    /** Syncs the segments whose tails are in full journal files. Commits may run concurrently. */
-    public void checkpoint() throws IOException {
-        JournalRegion region = nextUnsynced();
-        while (region != null) {
-            checkpoint(region);
-            region = nextUnsynced();
-        }
-    }
-
-    private void checkpoint(JournalRegion region) throws IOException {
-        Set<Segment> segments;
-        long firstSequence;
-        synchronized (this) {
-            throwIfFailed();
-            if (regions.indexOf(region) == current) {
-                // Commits have reached it since it was chosen, and may add tails after the sync.
-                return;
-            }
-            segments = region.unsynced();
-            firstSequence = region.firstSequence();
-        }
-        for (List<Segment> some : SegmentSyncs.steps(segments)) {
-            try {
-                SegmentSyncs.sync(some, syncThreads);
-            } catch (IOException e) {
-                throw failed(e);
-            }
-            synchronized (this) {
-                // Skip if a commit has reused the region, which may now hold newer tails of these
-                // segments.
-                if (region.firstSequence() != firstSequence) {
-                    return;
-                }
-                region.onSynced(Set.copyOf(some));
-            }
-        }
     }
 
     private void throwIfFailed() throws IOException {
@@ -400,6 +450,6 @@ public final class Journal {
         for (JournalRegion region : regions) {
             region.close();
         }
-        regions.clear();
+        regions = List.of();
     }
 }

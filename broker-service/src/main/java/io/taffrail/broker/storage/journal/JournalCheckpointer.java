@@ -3,9 +3,7 @@ package io.taffrail.broker.storage.journal;
 import io.taffrail.kernel.runtime.OwnProcess;
 import java.util.concurrent.Semaphore;
 
-/**
- * The thread that syncs the segments in a journal's full files, so that commits rarely wait for it.
- */
+/** The thread that syncs a journal's segments and extends its files, so that commits need not. */
 public final class JournalCheckpointer implements AutoCloseable {
 
     private final Journal journal;
@@ -32,16 +30,11 @@ public final class JournalCheckpointer implements AutoCloseable {
     }
 
     private void run() {
-        boolean isFirst = true;
         while (!isClosed) {
             work.acquireUninterruptibly();
             work.drainPermits();
             if (!isClosed) {
-                if (isFirst) {
-                    // Only a journal that fills its files is worth the time and memory.
-                    isFirst = false;
-                    journal.useHugePage();
-                }
+                journal.useHugePageIfBusy();
                 checkpoint.run();
             }
         }

@@ -69,10 +69,7 @@ final class JournalFrame {
      * @param capacityBytes the maximum frame size, a multiple of {@link #ALIGNMENT}
      */
     JournalFrame(int capacityBytes) {
-        this(
-                ByteBuffer.allocateDirect(capacityBytes + ALIGNMENT)
-                        .alignedSlice(ALIGNMENT)
-                        .slice(0, capacityBytes));
+        this(AppendFile.alignedBuffer(capacityBytes));
     }
 
     /**

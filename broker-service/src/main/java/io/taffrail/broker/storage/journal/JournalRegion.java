@@ -1,35 +1,39 @@
 package io.taffrail.broker.storage.journal;
 
-import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One of the files that a {@link Journal} cycles through. It can be reused once the segments whose
- * tails it holds have been synced. Guarded by the journal's lock.
+ * One of the files that a {@link Journal} cycles through. {@link #grow} and {@link #eraseSome} run
+ * in the background, in steps for which a commit can afford to wait. The other methods require the
+ * journal's lock.
  */
 final class JournalRegion {
 
-    private static final int GROWTH_BYTES_MAX = 1 << 20;
-    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 << 10);
+    private static final int STEP_BYTES = 256 << 10;
+    private static final ByteBuffer ZEROS = AppendFile.alignedBuffer(STEP_BYTES);
 
     private final AppendFile file;
     private final int capacityBytes;
 
-    private int preparedBytes;
+    /** Fair, so that a commit waits for one step at most. */
+    private final Lock fileLock = new ReentrantLock(true);
+
+    private volatile int preparedBytes;
     private int endPosition;
     private long firstSequence;
 
-    /** The segments whose durability depends on this region. */
-    private final Map<String, Set<Segment>> unsynced = new HashMap<>();
+    /** The file has only zeros from here on. */
+    private int usedBytes;
+
+    private boolean isClosed;
 
     /** The logs that appear in a frame in the file, possibly an obsolete one. */
     private final Set<String> mentioned = new HashSet<>();
@@ -43,14 +47,17 @@ final class JournalRegion {
         return endPosition + bytes <= capacityBytes;
     }
 
-    /** The disk space that a frame of that size would add. */
-    int growthBytes(int frameBytes) {
-        int neededBytes = endPosition + frameBytes;
-        return neededBytes <= preparedBytes ? 0 : grownSize(neededBytes) - preparedBytes;
+    int endPosition() {
+        return endPosition;
     }
 
-    boolean isCheckpointed() {
-        return unsynced.isEmpty();
+    int preparedBytes() {
+        return preparedBytes;
+    }
+
+    /** The disk space that a frame of that size would add. */
+    int growthBytes(int frameBytes) {
+        return Math.max(0, endPosition + frameBytes - preparedBytes);
     }
 
     /** The sequence of the first frame since the region was last reset. */
@@ -59,13 +66,13 @@ final class JournalRegion {
     }
 
     void beginAt(long sequence) {
-        endPosition = 0;
-        firstSequence = sequence;
-    }
-
-    /** Whether a frame has been written since the region was last reset. */
-    boolean isBegun() {
-        return endPosition > 0;
+        fileLock.lock();
+        try {
+            endPosition = 0;
+            firstSequence = sequence;
+        } finally {
+            fileLock.unlock();
+        }
     }
 
     /**
@@ -77,38 +84,48 @@ final class JournalRegion {
     void write(ByteBuffer frame, Collection<String> logs) throws IOException {
         // Record them before the write: even a failed write may be found on disk later.
         mentioned.addAll(logs);
-        int length = frame.remaining();
-        if (endPosition + length > preparedBytes) {
-            prepare(endPosition + length);
-        }
-        file.overwriteDurably(frame, endPosition);
-        if (endPosition == 0) {
-            // The file's previous contents become obsolete only now.
-            mentioned.retainAll(Set.copyOf(logs));
-        }
-        endPosition += length;
-    }
-
-    /** Preallocates with zeros, so that writing a frame needs no file system journal commit. */
-    private void prepare(int neededBytes) throws IOException {
+        fileLock.lock();
         try {
-            resize(grownSize(neededBytes));
-        } catch (DiskFullException e) {
-            resize(neededBytes);
+            int end = endPosition + frame.remaining();
+            if (end > preparedBytes) {
+                resize(end);
+            }
+            usedBytes = Math.max(usedBytes, end);
+            file.overwriteDurably(frame, endPosition);
+            if (endPosition == 0) {
+                // The file's previous contents become obsolete only now.
+                mentioned.retainAll(Set.copyOf(logs));
+            }
+            endPosition = end;
+        } finally {
+            fileLock.unlock();
         }
     }
 
-    /** Grows gradually, so that a rarely used journal stays small. */
-    private int grownSize(int neededBytes) {
-        int step = Math.min(preparedBytes, GROWTH_BYTES_MAX);
-        return Math.clamp(preparedBytes + step, neededBytes, capacityBytes);
+    /** The size of the next {@link #grow}. It doubles, so that a rarely used file stays small. */
+    int stepBytes() {
+        int prepared = preparedBytes;
+        return Math.min(
+                Math.clamp(prepared, JournalFrame.ALIGNMENT, STEP_BYTES), capacityBytes - prepared);
+    }
+
+    /** Extends the file with zeros, so that writing a frame needs no file system journal commit. */
+    void grow() throws IOException {
+        fileLock.lock();
+        try {
+            if (!isClosed) {
+                resize(preparedBytes + stepBytes());
+            }
+        } finally {
+            fileLock.unlock();
+        }
     }
 
     private void resize(int sizeBytes) throws IOException {
         long before = file.size();
         try {
-            for (long at = before; at < sizeBytes; at += ZEROS.capacity()) {
-                file.append(ZEROS.slice(0, (int) Math.min(ZEROS.capacity(), sizeBytes - at)));
+            for (long at = before; at < sizeBytes; at += STEP_BYTES) {
+                file.append(ZEROS.slice(0, (int) Math.min(STEP_BYTES, sizeBytes - at)));
             }
         } catch (DiskFullException e) {
             file.truncate(before);
@@ -119,49 +136,42 @@ final class JournalRegion {
     }
 
     /**
-     * Erases the data of earlier cycles, and all frames if the first is older than that sequence.
+     * Overwrites some data of earlier cycles with zeros, or some frames if the first is older than
+     * that sequence.
+     *
+     * @return false if there was nothing left
      */
-    void eraseBefore(long sequence) throws IOException {
-        int keptBytes = firstSequence < sequence ? 0 : endPosition;
-        // The first block stays allocated for a discard entry.
-        int sizeBytes = Math.max(keptBytes, JournalFrame.ALIGNMENT);
-        file.truncate(sizeBytes);
-        preparedBytes = Math.min(preparedBytes, sizeBytes);
-        if (keptBytes == 0) {
-            file.overwrite(ZEROS.slice(0, sizeBytes), 0);
+    boolean eraseSome(long sequence) throws IOException {
+        fileLock.lock();
+        try {
+            int keptBytes = firstSequence < sequence ? 0 : endPosition;
+            int from = Math.max(keptBytes, usedBytes - STEP_BYTES);
+            if (isClosed || from >= usedBytes) {
+                return false;
+            }
+            file.overwriteDurably(ZEROS.slice(0, usedBytes - from), from);
+            usedBytes = from;
+            return true;
+        } finally {
+            fileLock.unlock();
         }
-        file.sync();
-    }
-
-    void holds(LogTail tail) {
-        unsynced.computeIfAbsent(tail.log(), log -> new LinkedHashSet<>()).add(tail.segment());
     }
 
     boolean mentions(String log) {
         return mentioned.contains(log);
     }
 
-    Collection<Segment> segmentsOf(String log) {
-        return Set.copyOf(unsynced.getOrDefault(log, Set.of()));
-    }
-
     void forget(String log) {
-        unsynced.remove(log);
         mentioned.remove(log);
     }
 
-    Set<Segment> unsynced() {
-        var segments = new LinkedHashSet<Segment>();
-        unsynced.values().forEach(segments::addAll);
-        return segments;
-    }
-
-    void onSynced(Set<Segment> segments) {
-        unsynced.values().forEach(each -> each.removeAll(segments));
-        unsynced.values().removeIf(Set::isEmpty);
-    }
-
     void close() throws IOException {
-        file.close();
+        fileLock.lock();
+        try {
+            isClosed = true;
+            file.close();
+        } finally {
+            fileLock.unlock();
+        }
     }
 }

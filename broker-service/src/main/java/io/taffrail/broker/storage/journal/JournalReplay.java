@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Restores the data in a {@link Journal} to the segments, after a crash and before any log is
  * opened. Data that the segments already have is overwritten with identical bytes.
  *
- * <p>If a required frame is missing, nothing is replayed: later entries of a truncated log could
- * otherwise mix two histories undetectably. Each log then ends where its segments end, as after a
- * crash without a journal.
+ * <p>A damaged frame costs only its own tails, and the later ones of a segment that lacks them.
+ * Adjacent damaged frames also cancel all earlier ones, because they may have been both copies of a
+ * discard entry: replaying a truncated log would mix two histories undetectably.
  */
 public final class JournalReplay {
 
@@ -39,9 +40,11 @@ public final class JournalReplay {
      * @param frames the number of required frames
      * @param bytes the bytes written to segments
      * @param damage a description of what is missing, or null
+     * @param isLastIncomplete whether a later frame was begun, and is incomplete or damaged
      */
-    public record Replayed(int frames, long bytes, @Nullable String damage) {
-        public static final Replayed NOTHING = new Replayed(0, 0, null);
+    public record Replayed(
+            int frames, long bytes, @Nullable String damage, boolean isLastIncomplete) {
+        public static final Replayed NOTHING = new Replayed(0, 0, null, false);
     }
 
     private record Found(JournalFrame.Header header, AppendFile file, long position) {}
@@ -54,6 +57,9 @@ public final class JournalReplay {
 
     /** Adjacent tails of each log: a write for each small tail would make recovery slow. */
     private final Map<String, List<Tail>> pending = new LinkedHashMap<>();
+
+    /** The sequences in the headers of frames whose checksum does not match. */
+    private final Set<Long> invalidSequences = new HashSet<>();
 
     private long bytes;
     private @Nullable String damage;
@@ -71,7 +77,9 @@ public final class JournalReplay {
     public Replayed replay() throws IOException {
         try {
             TreeMap<Long, Found> frames = findFrames();
-            return frames.isEmpty() ? Replayed.NOTHING : applyFrames(frames);
+            return frames.isEmpty()
+                    ? new Replayed(0, 0, null, !invalidSequences.isEmpty())
+                    : applyFrames(frames);
         } finally {
             for (AppendFile file : files) {
                 file.close();
@@ -89,7 +97,7 @@ public final class JournalReplay {
                     ("%d of the %d required frames are damaged: their data is lost on this broker unless the"
                                     + " segments contain it")
                             .formatted(missing, last - oldest + 1);
-            return new Replayed(0, 0, damage);
+            frames.headMap(afterLastLongGap(frames.keySet())).clear();
         }
         Map<String, Long> forgottenAt = forgottenAt(frames.values());
         int pendingBytes = 0;
@@ -109,7 +117,17 @@ public final class JournalReplay {
         }
         restorePending();
         makeDurable();
-        return new Replayed(frames.size(), bytes, damage);
+        return new Replayed(frames.size(), bytes, damage, invalidSequences.contains(last + 1));
+    }
+
+    private static long afterLastLongGap(Set<Long> sequences) {
+        long first = 0;
+        long previous = 0;
+        for (long sequence : sequences) {
+            first = sequence - previous > 2 ? sequence : first;
+            previous = sequence;
+        }
+        return first;
     }
 
     private void collect(Tail tail) throws IOException {
@@ -142,6 +160,7 @@ public final class JournalReplay {
             try (AppendFile segment = disk.open(path)) {
                 segment.sync();
             }
+            disk.releasePreallocated(path);
         }
     }
 
@@ -160,40 +179,43 @@ public final class JournalReplay {
         return frames;
     }
 
-    private static void findFrames(UUID journal, AppendFile file, Map<Long, Found> frames)
+    private void findFrames(UUID journal, AppendFile file, Map<Long, Found> frames)
             throws IOException {
         long sizeBytes = file.size();
+        ByteBuffer start = ByteBuffer.allocate(JournalFrame.HEADER_BYTES);
         long at = 0;
-        while (at < sizeBytes) {
-            ByteBuffer bytes = frameAt(file, at);
-            if (bytes == null) {
+        while (at + JournalFrame.HEADER_BYTES <= sizeBytes) {
+            file.read(start.clear(), at);
+            int frameBytes = JournalFrame.sizeFrom(start.flip());
+            var frame = new Found(JournalFrame.headerOf(start.clear()), file, at);
+            boolean isOwn = frame.header().journal().equals(journal);
+            if (isOwn
+                    && frameBytes > 0
+                    && at + frameBytes <= sizeBytes
+                    && JournalFrame.isIntact(read(frame))) {
+                frames.put(frame.header().sequence(), frame);
+                at += frameBytes;
+            } else {
+                if (isOwn) {
+                    invalidSequences.add(frame.header().sequence());
+                }
                 at += JournalFrame.ALIGNMENT;
-                continue;
             }
-            var header = JournalFrame.headerOf(bytes);
-            if (header.journal().equals(journal)) {
-                frames.put(header.sequence(), new Found(header, file, at));
-            }
-            at += header.sizeBytes();
         }
     }
 
-    /** The frame at that position, or null if no intact frame starts there. */
-    private static @Nullable ByteBuffer frameAt(AppendFile file, long position) throws IOException {
-        ByteBuffer start = ByteBuffer.allocate(JournalFrame.ALIGNMENT);
-        file.read(start, position);
-        int sizeBytes = JournalFrame.sizeFrom(start.flip());
-        if (sizeBytes < 0 || position + sizeBytes > file.size()) {
-            return null;
-        }
-        ByteBuffer frame = ByteBuffer.allocate(sizeBytes);
-        file.read(frame, position);
-        return JournalFrame.isIntact(frame.flip()) ? frame : null;
+    private static ByteBuffer read(Found frame) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(frame.header().sizeBytes());
+        frame.file().read(bytes, frame.position());
+        return bytes.flip();
     }
 
     private static List<JournalFrame.Entry> entriesOf(Found frame) throws IOException {
-        ByteBuffer bytes = frameAt(frame.file(), frame.position());
-        return bytes == null ? List.of() : JournalFrame.entriesOf(bytes);
+        ByteBuffer bytes = read(frame);
+        if (!JournalFrame.isIntact(bytes)) {
+            throw new IOException(frame.file().path() + " returns different bytes on each read");
+        }
+        return JournalFrame.entriesOf(bytes);
     }
 
     /** The sequence of each log's last discard entry. */
@@ -230,9 +252,10 @@ public final class JournalReplay {
     private void write(Tail tail, AppendFile segment) throws IOException {
         long sizeBytes = segment.size();
         if (tail.position() > sizeBytes) {
-            damage =
+            String hole =
                     "%s ends at %d, but the journal continues at %d"
                             .formatted(segment.path(), sizeBytes, tail.position());
+            damage = damage == null ? hole : damage;
             return;
         }
         bytes += tail.bytes().remaining();

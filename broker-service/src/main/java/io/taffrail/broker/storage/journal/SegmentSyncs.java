@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -18,14 +17,12 @@ final class SegmentSyncs {
     private static final int THREADS = 8;
     private static final int SEGMENTS_PER_THREAD = 16;
 
-    private SegmentSyncs() {}
-
     /**
      * Progress is recorded after each step, so that a commit that has to wait repeats at most one.
      */
-    static List<List<Segment>> steps(Set<Segment> segments) {
-        return split(List.copyOf(segments), THREADS * SEGMENTS_PER_THREAD);
-    }
+    static final int STEP_SEGMENTS = THREADS * SEGMENTS_PER_THREAD;
+
+    private SegmentSyncs() {}
 
     static void sync(List<Segment> step, Executor threads) throws IOException {
         List<List<Segment>> parts = split(step, SEGMENTS_PER_THREAD);

@@ -339,8 +339,12 @@ final class Appender {
         }
         Segment active = state.active();
         try {
-            state.tailCopy.add(active, buffers, pending.size(), pendingBytes);
-            active.write(buffers, pending.size());
+            // A record that is acknowledged without a sync must at least survive the process.
+            if (!state.config().isSyncedBeforeAck()
+                    || !active.tryBuffer(buffers, pending.size(), pendingBytes)) {
+                state.tailCopy.add(active, buffers, pending.size(), pendingBytes);
+                active.write(buffers, pending.size());
+            }
             for (PendingBatch batch : pending) {
                 count(active, batch, results);
             }

@@ -116,30 +116,22 @@ final class LogSync {
         return task;
     }
 
-    /** The size of the tail that a sync would have if it began now, or 0. */
-    int tailBytes() {
+    private @Nullable LogTail tail() {
         Segment active = state.active();
         boolean isTailAll =
-                running == null
-                        && active == durableSegment
+                active == durableSegment
                         && active.sizeBytes() > durableBytes
                         && state.unsyncedSealed.isEmpty()
                         && !state.isDirectoryDirty()
                         && isCheckpointCurrent();
-        return isTailAll ? Math.toIntExact(active.sizeBytes() - durableBytes) : 0;
-    }
-
-    private @Nullable LogTail tail() {
-        Segment active = state.active();
-        int bytes = tailBytes();
-        return bytes == 0
-                ? null
-                : new LogTail(
+        return isTailAll
+                ? new LogTail(
                         name,
                         active,
                         durableBytes,
-                        bytes,
-                        state.tailCopy.from(active, durableBytes));
+                        Math.toIntExact(active.sizeBytes() - durableBytes),
+                        state.tailCopy.from(active, durableBytes))
+                : null;
     }
 
     /**

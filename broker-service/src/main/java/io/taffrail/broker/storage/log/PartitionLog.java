@@ -125,6 +125,14 @@ public final class PartitionLog {
 
     public void configure(LogConfig config) {
         state.configure(config);
+        if (!config.isSyncedBeforeAck()) {
+            // Its unsynced records now count as durable, so they must survive the process.
+            attempt(() -> {
+                for (Segment segment : state.segments) {
+                    segment.drain();
+                }
+            });
+        }
     }
 
     /** Appends one request; see {@link #appendAll}. */
@@ -218,11 +226,6 @@ public final class PartitionLog {
             attempt(this::finishChange);
         }
         return failure == null ? sync.begin() : null;
-    }
-
-    /** The bytes that the next sync could journal; 0 if one is running or more must be synced. */
-    public int unsyncedTailBytes() {
-        return isDirty() ? sync.tailBytes() : 0;
     }
 
     public void completeSync(SyncTask task) {

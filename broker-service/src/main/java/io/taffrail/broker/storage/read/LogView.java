@@ -302,8 +302,18 @@ public final class LogView implements ReadableLog {
             end = endByBytes(segment, end, firstBatchEnd, position + maxBytes);
         }
         end = verifiedEnd(segment, position, isExpected, end);
+        long lagBytes = size - position;
+        // Two more segments are enough to tell that the reader is far behind.
+        for (int later = slot + 1; later < Math.min(slot + 3, segments.length); later++) {
+            lagBytes += sizeOf(later);
+        }
         return new LogSlice(
-                segment.serve(), position, (int) (end - position), baseOffset, isEmpty, available);
+                segment.serve(lagBytes),
+                position,
+                (int) (end - position),
+                baseOffset,
+                isEmpty,
+                available);
     }
 
     /**

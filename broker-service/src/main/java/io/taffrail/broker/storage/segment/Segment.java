@@ -29,6 +29,7 @@ public final class Segment {
     private final VerifiedRange verified;
 
     private final SegmentFile file;
+    private final BufferedFile records;
 
     /** Null if no marker in the segment has aborted a transaction. */
     private volatile @Nullable AbortedIndex aborted;
@@ -59,6 +60,7 @@ public final class Segment {
             boolean hasOffsetIndex,
             boolean hasTimeIndex) {
         this.file = new SegmentFile(disk, directory, baseOffset, LogFiles.LOG, sizeBytes > 0);
+        this.records = new BufferedFile(file, disk);
         this.disk = disk;
         this.directory = directory;
         this.baseOffset = baseOffset;
@@ -178,7 +180,7 @@ public final class Segment {
     }
 
     public AppendFile file() {
-        return file;
+        return records;
     }
 
     /** Creates the log file now instead of at its first use. */
@@ -186,8 +188,13 @@ public final class Segment {
         file.create();
     }
 
-    /** The file, for a reader that may still use it after the read has returned. */
-    public AppendFile serve() {
+    /**
+     * The file, for a reader that may still use it after the read has returned.
+     *
+     * @param lagBytes how far the reader is from the end of the log
+     */
+    public AppendFile serve(long lagBytes) {
+        disk.onRead(lagBytes);
         wasServed = true;
         return file();
     }
@@ -215,6 +222,21 @@ public final class Segment {
     /** Writes whole batches; the caller then reports each with {@link #added}. */
     public void write(ByteBuffer[] buffers, int count) throws IOException {
         file().append(buffers, count);
+    }
+
+    /** Like {@link #write}, but to memory; false if that is not possible now. */
+    public boolean tryBuffer(ByteBuffer[] buffers, int count, long bytes) {
+        return records.tryBuffer(sizeBytes, buffers, count, bytes);
+    }
+
+    /** Lets the next pieces of that size stay in memory until they are synced. Thread-safe. */
+    public void expectPieces(int pieceBytes) throws IOException {
+        records.expectPieces(sizeBytes, pieceBytes);
+    }
+
+    /** Makes the records survive the end of the process. */
+    public void drain() throws IOException {
+        records.drain();
     }
 
     /** Accounts for a written batch, and indexes it if the index interval has been exceeded. */
@@ -346,6 +368,7 @@ public final class Segment {
      */
     public void seal() throws IOException {
         file.finishTruncation();
+        records.onSealed();
         timeIndex.append(maxTimestamp(), maxTimestampOffset);
         for (IndexFile index : indexes()) {
             index.complete();
@@ -354,7 +377,10 @@ public final class Segment {
 
     /** Includes files that were only read: an earlier process may have left them unsynced. */
     public List<AppendFile> filesToSync() {
-        return files().stream().filter(SegmentFile::exists).map(AppendFile.class::cast).toList();
+        return files().stream()
+                .filter(SegmentFile::exists)
+                .map(each -> each == file ? records : (AppendFile) each)
+                .toList();
     }
 
     /** A scanner that starts at or before the batch that contains the offset. */
@@ -454,11 +480,12 @@ public final class Segment {
 
     /** Removes the bytes of a partial write. */
     public void undoWrite() throws IOException {
-        file.truncate(sizeBytes);
+        records.truncate(sizeBytes);
     }
 
     /** Marks the files as deleted. Readers with an older view can continue to read them. */
     public void renameAsDeleted() throws IOException {
+        records.writeThrough();
         String suffix = LogFiles.DELETED;
         for (int i = 1; disk.exists(file.pathWith(suffix)); i++) {
             // Compactions can retire several segments with the same base offset.
@@ -487,10 +514,11 @@ public final class Segment {
      * or if the segment was synced when it was closed.
      */
     public void syncJournaled() throws IOException {
-        file.syncJournaled();
+        records.syncJournaled();
     }
 
     public void close() throws IOException {
+        records.close();
         for (SegmentFile each : files()) {
             each.close();
         }

@@ -9,6 +9,7 @@ import io.taffrail.kernel.disk.SharedChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -130,8 +131,7 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
         return true;
     }
 
-    @Override
-    public void release() {
+    private void release() {
         USERS.decrementAndGet(this);
     }
 
@@ -165,6 +165,22 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
         try {
             isUnsynced = true;
             opened.append(buffers, count);
+        } finally {
+            release();
+        }
+    }
+
+    @Override
+    public void appendUncached(ByteBuffer[] buffers, int count) throws IOException {
+        finishTruncation();
+        AppendFile opened = use();
+        try {
+            isUnsynced = true;
+            if (opened.path().equals(path())) {
+                opened.appendUncached(buffers, count);
+            } else {
+                opened.append(buffers, count);
+            }
         } finally {
             release();
         }
@@ -257,7 +273,7 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
         }
     }
 
-    private boolean isObsolete() {
+    boolean isObsolete() {
         return isDeleted || isClosed || disk.isClosed();
     }
 
@@ -302,18 +318,47 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
     }
 
     @Override
-    public FileChannel acquire() throws IOException {
-        return Objects.requireNonNull(use().channelOrNull()).acquire();
+    public long transferTo(long position, long bytes, WritableByteChannel target)
+            throws IOException {
+        AppendFile opened = use();
+        try {
+            return Objects.requireNonNull(opened.channelOrNull())
+                    .transferTo(position, bytes, target);
+        } finally {
+            release();
+        }
     }
 
     @Override
-    public @Nullable FileChannel tryPin() throws IOException {
-        FileChannel channel = acquire();
+    public @Nullable FileChannel tryPin(long position, long bytes) throws IOException {
+        return tryPin()
+                ? Objects.requireNonNull(Objects.requireNonNull(file).channelOrNull())
+                        .tryPin(position, bytes)
+                : null;
+    }
+
+    /** Keeps the file open until {@link #unpin}; false if too many files are pinned. */
+    boolean tryPin() throws IOException {
+        use();
         if (disk.volume().openFiles().tryPin()) {
-            return channel;
+            return true;
         }
         release();
-        return null;
+        return false;
+    }
+
+    /** Whether appends of that many bytes from the position on are now certain to have space. */
+    synchronized boolean preallocate(long position, long bytes) {
+        return !isObsolete()
+                && pendingSizeBytes == NONE
+                && disk.preallocate(path(), position, bytes);
+    }
+
+    /** The file must not be written meanwhile. */
+    synchronized void releasePreallocated() {
+        if (!isDeleted && !isClosed) {
+            disk.releasePreallocated(path());
+        }
     }
 
     @Override

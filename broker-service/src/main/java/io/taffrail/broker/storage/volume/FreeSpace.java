@@ -137,6 +137,11 @@ public final class FreeSpace {
         budgetBytes.addAndGet(-bytes);
     }
 
+    /** Whether that many bytes can be taken ahead of need, without making space scarce. */
+    public boolean canSpare(long bytes) throws IOException {
+        return measure() - bytes >= scarceBelowBytes && !isScarce;
+    }
+
     private DiskFullException rejection(long freeBytes) {
         return new DiskFullException(
                 isOnReserve

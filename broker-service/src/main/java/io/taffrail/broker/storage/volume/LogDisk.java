@@ -16,6 +16,7 @@ public final class LogDisk extends ForwardingDisk {
     private final Volume volume;
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private volatile boolean isClosed;
+    private volatile boolean hasLaggingReader;
 
     private interface Access<T> {
         T run() throws IOException;
@@ -42,6 +43,20 @@ public final class LogDisk extends ForwardingDisk {
 
     public boolean isClosed() {
         return isClosed;
+    }
+
+    /** Reports a read that starts that many bytes before the end of the log. */
+    public void onRead(long lagBytes) {
+        if (!hasLaggingReader && lagBytes > volume.busyFiles().pool().keptBytes()) {
+            hasLaggingReader = true;
+        }
+    }
+
+    /** Whether a reader was behind the bytes that stay in memory, since the last call. */
+    public boolean takeLaggingReader() {
+        boolean had = hasLaggingReader;
+        hasLaggingReader = false;
+        return had;
     }
 
     private <T> T whileOpen(Path path, Access<T> access) throws IOException {

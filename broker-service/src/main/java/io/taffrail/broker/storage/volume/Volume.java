@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Volume extends ForwardingDisk {
     private final Path root;
     private final VolumeLimits limits;
+    private final BusyFiles busyFiles;
     private volatile FreeSpace space;
 
     private interface Operation<T> {
@@ -35,6 +36,7 @@ public final class Volume extends ForwardingDisk {
         this.root = directory;
         this.space = new FreeSpace(disk, directory, limits);
         this.limits = limits;
+        this.busyFiles = new BusyFiles(disk, directory, limits.tails());
     }
 
     /** Uses the other directory's {@link FreeSpace} if both are on one file system. */
@@ -59,6 +61,10 @@ public final class Volume extends ForwardingDisk {
 
     public OpenFiles openFiles() {
         return limits.openFiles();
+    }
+
+    public BusyFiles busyFiles() {
+        return busyFiles;
     }
 
     public Executor deletions() {

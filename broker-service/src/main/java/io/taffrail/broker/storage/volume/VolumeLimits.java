@@ -8,11 +8,22 @@ import java.util.concurrent.Executor;
  * @param freeBytesMin the free space below which producers are rejected, or {@link #BY_SIZE}
  * @param reserveBytes the size of each directory's reserve, or {@link #BY_SIZE}
  * @param deletions removes files, so that event loops do not wait for that
+ * @param tails the memory for the newest bytes of busy logs
  */
 public record VolumeLimits(
-        long freeBytesMin, long reserveBytes, OpenFiles openFiles, Executor deletions) {
+        long freeBytesMin,
+        long reserveBytes,
+        OpenFiles openFiles,
+        Executor deletions,
+        TailPool tails) {
     /** Derives the value from the size of the disk. */
     public static final long BY_SIZE = -1;
+
+    /** Without memory for tails. */
+    public VolumeLimits(
+            long freeBytesMin, long reserveBytes, OpenFiles openFiles, Executor deletions) {
+        this(freeBytesMin, reserveBytes, openFiles, deletions, TailPool.none());
+    }
 
     /** No limits, no reserve and no background work. */
     public static VolumeLimits none() {

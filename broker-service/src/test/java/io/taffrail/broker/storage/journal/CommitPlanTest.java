@@ -14,16 +14,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class CommitPlanTest {
     private static final int ROOM_BYTES = 100_000;
     private static final Path LOG = Path.of("/data", "a");
 
-    private static final CommitPlan SHIPPED = new CommitPlan(Journal.Size.DEFAULT.frameBytes());
-
-    private final CommitPlan plan = new CommitPlan(ROOM_BYTES);
+    private final CommitPlan plan = new CommitPlan(ROOM_BYTES, _ -> false);
 
     private static SyncTask tail(int bytes) {
         return task(new LogTail("a", new Segment(disk(), LOG, 0, 0, false, false), 0, bytes, null));
@@ -65,29 +61,12 @@ class CommitPlanTest {
                         waiting.subList(0, 4), waiting.subList(4, 8), waiting.subList(8, 10));
     }
 
-    @ParameterizedTest(name = "{0} logs with {1} bytes: {2}")
-    @CsvSource({
-        "12, 100000, true",
-        "12, 50000, true",
-        "2, 100000, true",
-        "12, 16000, false",
-        "6, 32000, false",
-        "1, 80000, false",
-        "1000, 16000, false",
-        "1000, 200, false"
-    })
-    void aGroupIsSyncedInPlaceOnlyIfThatIsCheaper(int logs, int bytes, boolean isInPlace) {
-        List<SyncTask> waiting = IntStream.range(0, logs).mapToObj(_ -> tail(bytes)).toList();
-
-        assertThat(SHIPPED.bulkGroup(waiting, Function.identity())).hasSize(isInPlace ? logs : 0);
-    }
-
     @Test
-    void smallWritersKeepTheJournalBesideABulkGroup() {
-        List<SyncTask> bulk = List.of(tail(200_000), tail(200_000));
-        List<SyncTask> waiting = List.of(tail(200), bulk.get(0), tail(8_000), bulk.get(1));
+    void onlyLargeTailsLeaveTheJournalWhenTheDiskIsTheLimit() {
+        var once = new CommitPlan(Journal.Size.DEFAULT.frameBytes(), _ -> true);
 
-        assertThat(SHIPPED.bulkGroup(waiting, Function.identity())).isEqualTo(bulk);
+        assertThat(once.isForJournal(tail(8_000))).isTrue();
+        assertThat(once.isForJournal(tail(16_000))).isFalse();
     }
 
     private static LogDisk disk() {

@@ -11,6 +11,8 @@ import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.VolumeLimits;
 import io.taffrail.kernel.disk.SharedChannel;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,11 +121,12 @@ class FileHandlesTest {
         fill();
         SharedChannel file =
                 ((LogSlice) at.log.view().read(0, 1000, BATCHES, true)).file().channelOrNull();
-        FileChannel pinned = file.tryPin();
-        assertThat(file.tryPin()).as("beyond half of the limit").isNull();
+        FileChannel pinned = file.tryPin(0, 1);
+        assertThat(file.tryPin(0, 1)).as("beyond half of the limit").isNull();
         at.readAll();
         assertThat(pinned.isOpen()).isTrue();
 
+        file.transferTo(0, 1, Channels.newChannel(OutputStream.nullOutputStream()));
         file.unpin();
         at.readAll();
         assertThat(pinned.isOpen()).isFalse();

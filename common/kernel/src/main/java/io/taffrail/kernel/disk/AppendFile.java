@@ -12,6 +12,13 @@ public interface AppendFile extends Closeable {
     /** The unit of {@link #overwriteDurably}. */
     int BLOCK_BYTES = 4096;
 
+    /** Zeros in memory from which a disk can write directly. */
+    static ByteBuffer alignedBuffer(int bytes) {
+        return ByteBuffer.allocateDirect(bytes + BLOCK_BYTES)
+                .alignedSlice(BLOCK_BYTES)
+                .slice(0, bytes);
+    }
+
     Path path();
 
     /**
@@ -26,6 +33,15 @@ public interface AppendFile extends Closeable {
     /** Writes all remaining bytes of the buffer at the end. */
     default void append(ByteBuffer buffer) throws IOException {
         append(new ByteBuffer[] {buffer}, 1);
+    }
+
+    /**
+     * Like {@link #append}, but whole blocks may bypass the page cache. Each byte's address must
+     * have the same offset in its block as its position in the file, and the buffers must meet at
+     * block boundaries. The file must still have the name under which it was opened.
+     */
+    default void appendUncached(ByteBuffer[] buffers, int count) throws IOException {
+        append(buffers, count);
     }
 
     /**

@@ -55,6 +55,23 @@ public interface Disk {
         return false;
     }
 
+    /** Whether writes to {@link #preallocate}d space in this directory never lack space. */
+    default boolean canPreallocate(Path directory) {
+        return false;
+    }
+
+    /**
+     * Takes space for later appends, without changing the file's size. A truncation releases it.
+     *
+     * @return false if the space is not available; some of it may then be taken
+     */
+    default boolean preallocate(Path file, long position, long bytes) {
+        return false;
+    }
+
+    /** Returns the space beyond the end of a file, which must not be written meanwhile. */
+    default void releasePreallocated(Path file) {}
+
     /** The operating system's file system. */
     static Disk real() {
         return new RealDisk();

@@ -48,6 +48,21 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public boolean canPreallocate(Path directory) {
+        return disk.canPreallocate(directory);
+    }
+
+    @Override
+    public boolean preallocate(Path file, long position, long bytes) {
+        return disk.preallocate(file, position, bytes);
+    }
+
+    @Override
+    public void releasePreallocated(Path file) {
+        disk.releasePreallocated(file);
+    }
+
+    @Override
     public long totalBytes(Path path) throws IOException {
         return disk.totalBytes(path);
     }

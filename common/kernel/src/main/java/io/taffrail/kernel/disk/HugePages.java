@@ -15,7 +15,8 @@ import java.util.Optional;
  */
 public final class HugePages {
 
-    private static final int PAGE_BYTES = 2 << 20;
+    public static final int PAGE_BYTES = 2 << 20;
+
     private static final int MADV_DONTNEED = 4;
     private static final int MADV_HUGEPAGE = 14;
 

@@ -114,6 +114,21 @@ final class RealDisk implements Disk {
     }
 
     @Override
+    public boolean canPreallocate(Path directory) {
+        return Preallocation.isReliable(directory);
+    }
+
+    @Override
+    public boolean preallocate(Path file, long position, long bytes) {
+        return Preallocation.allocate(file, position, bytes);
+    }
+
+    @Override
+    public void releasePreallocated(Path file) {
+        Preallocation.release(file);
+    }
+
+    @Override
     public long totalBytes(Path path) {
         return path.toFile().getTotalSpace();
     }

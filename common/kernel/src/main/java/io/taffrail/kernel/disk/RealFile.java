@@ -18,10 +18,11 @@ final class RealFile implements AppendFile {
 
     private final Path path;
     private final FileChannel channel;
+    private final SharedChannel shared;
 
-    // Opened at the first durable write.
-    private @Nullable FileChannel direct;
-    private boolean isDirectTried;
+    // Opened at their first use.
+    private volatile @Nullable DirectWrites durable;
+    private volatile @Nullable DirectWrites uncached;
 
     RealFile(Path path) throws IOException {
         this.path = path;
@@ -36,6 +37,7 @@ final class RealFile implements AppendFile {
             throw translated(e, path);
         }
         channel.position(channel.size());
+        shared = SharedChannel.of(channel);
     }
 
     @Override
@@ -45,11 +47,15 @@ final class RealFile implements AppendFile {
 
     @Override
     public void append(ByteBuffer[] buffers, int count) throws IOException {
+        write(channel, buffers, count);
+    }
+
+    private void write(FileChannel to, ByteBuffer[] buffers, int count) throws IOException {
         try {
             int first = 0;
             while (first < count) {
                 if (buffers[first].hasRemaining()) {
-                    channel.write(buffers, first, count - first);
+                    to.write(buffers, first, count - first);
                 } else {
                     first++;
                 }
@@ -57,6 +63,29 @@ final class RealFile implements AppendFile {
         } catch (IOException e) {
             throw translated(e, path);
         }
+    }
+
+    /** Partial blocks at both ends go through the page cache, so the file needs no padding. */
+    @Override
+    public void appendUncached(ByteBuffer[] buffers, int count) throws IOException {
+        DirectWrites writes = uncached == null ? new DirectWrites(path, false) : uncached;
+        uncached = writes;
+        FileChannel direct = writes.channel();
+        if (direct == null) {
+            append(buffers, count);
+            return;
+        }
+        ByteBuffer first = buffers[0];
+        int headBytes = (int) Math.min(first.remaining(), -channel.position() & (BLOCK_BYTES - 1));
+        append(first.slice(first.position(), headBytes));
+        first.position(first.position() + headBytes);
+
+        ByteBuffer last = buffers[count - 1];
+        int end = last.limit();
+        last.limit(end - last.remaining() % BLOCK_BYTES);
+        write(direct.position(channel.position()), buffers, count);
+        channel.position(direct.position());
+        append(last.limit(end));
     }
 
     static IOException translated(IOException e, Path path) {
@@ -83,15 +112,7 @@ final class RealFile implements AppendFile {
 
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
-        int total = 0;
-        while (target.hasRemaining()) {
-            int count = channel.read(target, position + total);
-            if (count < 0) {
-                break;
-            }
-            total += count;
-        }
-        return total;
+        return shared.read(target, position);
     }
 
     @Override
@@ -101,10 +122,9 @@ final class RealFile implements AppendFile {
 
     @Override
     public void overwriteDurably(ByteBuffer blocks, long position) throws IOException {
-        if (!isDirectTried) {
-            isDirectTried = true;
-            direct = DirectWrites.open(path);
-        }
+        DirectWrites writes = durable == null ? new DirectWrites(path, true) : durable;
+        durable = writes;
+        FileChannel direct = writes.channel();
         if (direct == null) {
             AppendFile.super.overwriteDurably(blocks, position);
         } else {
@@ -145,15 +165,15 @@ final class RealFile implements AppendFile {
 
     @Override
     public SharedChannel channelOrNull() {
-        return () -> channel;
+        return shared;
     }
 
     @Override
     public void close() throws IOException {
-        try (channel) {
-            if (direct != null) {
-                direct.close();
-            }
+        try (channel;
+                var _ = durable;
+                var _ = uncached) {
+            // Closes all three, even if one fails.
         }
     }
 }

@@ -1,27 +1,38 @@
 package io.taffrail.kernel.disk;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import org.jspecify.annotations.Nullable;
 
-/** The channel of a file that may be closed between uses to save descriptors. Thread-safe. */
-@FunctionalInterface
+/**
+ * A file that may be closed between uses to save descriptors, and whose newest bytes may still be
+ * in memory. Thread-safe.
+ */
 public interface SharedChannel {
-    /** Keeps the file open for one operation, until {@link #release}. */
-    FileChannel acquire() throws IOException;
 
-    default void release() {}
+    /** For a channel that stays open. */
+    static SharedChannel of(FileChannel channel) {
+        return new OpenChannel(channel);
+    }
+
+    /** See {@link AppendFile#read}. */
+    int read(ByteBuffer target, long position) throws IOException;
+
+    /**
+     * Writes as many of these bytes as the target takes without waiting.
+     *
+     * @throws IOException if the file ends before them
+     */
+    long transferTo(long position, long bytes, WritableByteChannel target) throws IOException;
 
     /**
      * Keeps the file open while a socket transfers it, until {@link #unpin}.
      *
-     * @return null if too many files are pinned
+     * @return null if too many files are pinned, or some of these bytes are in memory
      */
-    default @Nullable FileChannel tryPin() throws IOException {
-        return acquire();
-    }
+    @Nullable FileChannel tryPin(long position, long bytes) throws IOException;
 
-    default void unpin() {
-        release();
-    }
+    void unpin();
 }

@@ -19,25 +19,21 @@ public record RegionRecords(SharedChannel file, long position, int sizeInBytes)
 
     /** For a channel that stays open. */
     public RegionRecords(FileChannel channel, long position, int sizeInBytes) {
-        this(() -> channel, position, sizeInBytes);
+        this(SharedChannel.of(channel), position, sizeInBytes);
     }
 
     /** Appends that many bytes of the region to the buffer, after skipping some. */
     public void copyTo(ByteBuf target, int skippedBytes, int bytes) throws IOException {
-        FileChannel channel = file.acquire();
-        try {
-            long end = position + skippedBytes + bytes;
-            for (long at = position + skippedBytes; at < end; ) {
-                int read = target.writeBytes(channel, at, (int) (end - at));
-                if (read <= 0) {
-                    throw new IOException(
-                            "the segment ends at " + at + ", " + (end - at) + " bytes too early");
-                }
-                at += read;
-            }
-        } finally {
-            file.release();
+        long from = position + skippedBytes;
+        int read =
+                file.read(
+                        target.ensureWritable(bytes).nioBuffer(target.writerIndex(), bytes), from);
+        if (read < bytes) {
+            throw new IOException(
+                    "the segment ends at %d, %d bytes too early"
+                            .formatted(from + read, bytes - read));
         }
+        target.writerIndex(target.writerIndex() + bytes);
     }
 
     @Override

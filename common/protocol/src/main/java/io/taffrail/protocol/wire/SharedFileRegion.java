@@ -13,7 +13,7 @@ sealed interface SharedFileRegion extends FileRegion {
 
     static SharedFileRegion of(RegionRecords records) {
         try {
-            FileChannel pinned = records.file().tryPin();
+            FileChannel pinned = records.file().tryPin(records.position(), records.sizeInBytes());
             return pinned == null ? new Unpinned(records) : new Pinned(records, pinned);
         } catch (IOException e) {
             // The transfer retries, and reports the failure to the connection.
@@ -41,7 +41,7 @@ sealed interface SharedFileRegion extends FileRegion {
         }
     }
 
-    /** Holds no descriptor while it waits for the socket. */
+    /** Holds no descriptor and no memory while it waits for the socket. */
     final class Unpinned extends AbstractReferenceCounted implements SharedFileRegion {
         private final RegionRecords records;
         private long transferred;
@@ -52,17 +52,9 @@ sealed interface SharedFileRegion extends FileRegion {
 
         @Override
         public long transferTo(WritableByteChannel target, long from) throws IOException {
-            FileChannel channel = records.file().acquire();
-            try {
-                long sent = channel.transferTo(position() + from, count() - from, target);
-                if (sent == 0 && channel.size() < position() + count()) {
-                    throw new IOException("the segment ends unexpectedly at " + channel.size());
-                }
-                transferred += sent;
-                return sent;
-            } finally {
-                records.file().release();
-            }
+            long sent = records.file().transferTo(position() + from, count() - from, target);
+            transferred += sent;
+            return sent;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.taffrail.protocol.legacy;
 import static io.taffrail.protocol.legacy.OldClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.kernel.disk.SharedChannel;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
@@ -149,7 +150,8 @@ class LegacyVersionsTest {
             data.setErrorCode((short) 1).setRecords(MemoryRecords.EMPTY);
         } else if (offset == 12) {
             // The region has no file, because it must not be read.
-            data.setRecords(new RegionRecords(() -> null, 0, LegacyFetch.BATCH_BYTES_MAX + 1));
+            data.setRecords(
+                    new RegionRecords(SharedChannel.of(null), 0, LegacyFetch.BATCH_BYTES_MAX + 1));
         } else {
             data.setRecords(MemoryRecords.readableRecords(offset == 10 ? marker : batch));
         }

@@ -7,15 +7,16 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.FileRegion;
 import io.taffrail.kernel.disk.SharedChannel;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
@@ -69,36 +70,41 @@ class FrameWriterTest {
     }
 
     @Test
-    void aRegionThatCannotPinItsFileOpensItOnlyToSend() throws Exception {
+    void aRegionThatCannotPinItsFileSendsItInSteps() throws Exception {
         Path path = Files.writeString(directory.resolve("segment"), "0123456789");
-        var users = new AtomicInteger();
         try (FileChannel channel = FileChannel.open(path)) {
             var file =
                     new SharedChannel() {
                         @Override
-                        public FileChannel acquire() {
-                            users.incrementAndGet();
-                            return channel;
+                        public int read(ByteBuffer target, long position) throws IOException {
+                            return channel.read(target, position);
                         }
 
                         @Override
-                        public void release() {
-                            users.decrementAndGet();
+                        public long transferTo(long position, long bytes, WritableByteChannel to)
+                                throws IOException {
+                            return channel.transferTo(position, Math.min(3, bytes), to);
                         }
 
                         @Override
-                        public FileChannel tryPin() {
+                        public FileChannel tryPin(long position, long bytes) {
                             return null;
+                        }
+
+                        @Override
+                        public void unpin() {
+                            throw new AssertionError("it was not pinned");
                         }
                     };
             var sent = new ByteArrayOutputStream();
             FileRegion region = SharedFileRegion.of(new RegionRecords(file, 2, 5));
 
             region.transferTo(Channels.newChannel(sent), 0);
+            region.transferTo(Channels.newChannel(sent), region.transferred());
+            region.release();
 
             assertThat(sent).hasToString("23456");
             assertThat(region.transferred()).isEqualTo(5);
-            assertThat(users).hasValue(0);
         }
     }
 

@@ -84,6 +84,7 @@ final class MemoryBroker {
                                 settings,
                                 NEVER_MS,
                                 0,
+                                1 << 20,
                                 Set.of()),
                         environment,
                         RequestObserver.NONE,

@@ -1,0 +1,146 @@
+package io.taffrail.broker.storage.journal;
+
+import io.taffrail.broker.storage.segment.Segment;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Predicate;
+
+/**
+ * The segments whose durability depends on the {@link Journal}, and when to sync them. A commit
+ * waits behind whatever the disk is writing, so syncs are small and spread out: a segment is due
+ * when it has a <em>piece</em> of unsynced bytes, or when the journal has advanced far beyond its
+ * first tail.
+ *
+ * <p>A <em>position</em> counts bytes from the start of the journal, across all cycles.
+ *
+ * <p>Thread-safe. It has its own lock, because the journal's is held during a commit.
+ */
+final class UnsyncedSegments {
+
+    /** The tails of a segment since its last sync began. */
+    static final class Backlog {
+        private final String log;
+        private final Segment segment;
+        private final long sequence;
+        private final long position;
+        private long bytes;
+
+        private Backlog(String log, Segment segment, long sequence, long position) {
+            this.log = log;
+            this.segment = segment;
+            this.sequence = sequence;
+            this.position = position;
+        }
+
+        Segment segment() {
+            return segment;
+        }
+    }
+
+    private final int pieceBytes;
+
+    /** Half of the distance at which a commit would have to wait for a sync. */
+    private final long dueAfterBytes;
+
+    /** Oldest first. A backlog stays here until its sync has succeeded. */
+    private final LinkedHashSet<Backlog> all = new LinkedHashSet<>();
+
+    private final Map<Segment, Backlog> growing = new HashMap<>();
+    private final Queue<Backlog> pieces = new ArrayDeque<>();
+    private long position;
+    private long nextTurnPosition;
+
+    UnsyncedSegments(Journal.Size size) {
+        pieceBytes = size.pieceBytes();
+        dueAfterBytes = (size.regionCount() - 2L) * size.regionBytes() / 2;
+    }
+
+    /** Records the tails of the frame that has that sequence and position. */
+    synchronized void add(List<LogTail> tails, long sequence, long framePosition) {
+        position = framePosition;
+        for (LogTail tail : tails) {
+            Backlog backlog = growing.get(tail.segment());
+            if (backlog == null) {
+                backlog = new Backlog(tail.log(), tail.segment(), sequence, framePosition);
+                growing.put(tail.segment(), backlog);
+                all.add(backlog);
+            }
+            if (backlog.bytes < pieceBytes && backlog.bytes + tail.bytes() >= pieceBytes) {
+                pieces.add(backlog);
+            }
+            backlog.bytes += tail.bytes();
+        }
+    }
+
+    /** The oldest frame that recovery requires, if it is older than that one. */
+    synchronized long oldestSequence(long otherwise) {
+        return all.isEmpty() ? otherwise : all.getFirst().sequence;
+    }
+
+    synchronized boolean hasDue() {
+        return !pieces.isEmpty() || !all.isEmpty() && turnOfOldest() <= position;
+    }
+
+    private long turnOfOldest() {
+        return Math.max(all.getFirst().position + dueAfterBytes, nextTurnPosition);
+    }
+
+    /** A segment with a piece, or nothing. */
+    synchronized List<Backlog> takePiece() {
+        for (Backlog next = pieces.poll(); next != null; next = pieces.poll()) {
+            if (all.contains(next)) {
+                return take(List.of(next));
+            }
+        }
+        return List.of();
+    }
+
+    /** The oldest segment if it is its turn; several if one at a time is too slow. */
+    synchronized List<Backlog> takeOld() {
+        if (all.isEmpty() || turnOfOldest() > position) {
+            return List.of();
+        }
+        if (position - all.getFirst().position > dueAfterBytes * 7 / 4) {
+            return takeWhile(
+                    each -> each.position + dueAfterBytes <= position, SegmentSyncs.STEP_SEGMENTS);
+        }
+        // Even if all become due together, their turns end before the last quarter.
+        nextTurnPosition = turnOfOldest() + dueAfterBytes / 2 / all.size();
+        return take(List.of(all.getFirst()));
+    }
+
+    /** The next segments that depend on a frame before that one. */
+    synchronized List<Backlog> takeBefore(long sequence, int countMax) {
+        return takeWhile(each -> each.sequence < sequence, countMax);
+    }
+
+    private List<Backlog> takeWhile(Predicate<Backlog> isWanted, int countMax) {
+        var step = new ArrayList<Backlog>();
+        for (Backlog each : all) {
+            if (step.size() == countMax || !isWanted.test(each)) {
+                break;
+            }
+            step.add(each);
+        }
+        return take(step);
+    }
+
+    synchronized List<Backlog> takeOf(String log) {
+        return take(all.stream().filter(each -> each.log.equals(log)).toList());
+    }
+
+    /** The sync may miss later tails, so they begin a new backlog. */
+    private List<Backlog> take(List<Backlog> backlogs) {
+        backlogs.forEach(each -> growing.remove(each.segment, each));
+        return backlogs;
+    }
+
+    synchronized void onSynced(List<Backlog> backlogs) {
+        backlogs.forEach(all::remove);
+    }
+}

@@ -1,0 +1,375 @@
+package io.taffrail.broker.storage.segment;
+
+import io.taffrail.broker.storage.segment.TailChunks.Lease;
+import io.taffrail.broker.storage.volume.BusyFiles;
+import io.taffrail.broker.storage.volume.LogDisk;
+import io.taffrail.broker.storage.volume.TailPool;
+import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.SharedChannel;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A segment's log file, whose newest bytes may be in memory. While the log is busy, an append only
+ * copies its bytes, the journal makes them durable, and the next sync writes them in one piece.
+ *
+ * <p>Bytes are held back only if their disk space is allocated and the file is open, so only a
+ * failed disk can keep them from being written. Every other append goes to the file, and fails
+ * there if the disk is full.
+ *
+ * <p>One thread appends and truncates; any thread reads and syncs. This object's lock orders the
+ * writes to the file, and is never held during a sync.
+ */
+final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
+    private static final int PIECES_AHEAD_MIN = 2;
+    private static final int PIECES_AHEAD_MAX = 8;
+
+    /** Without a piece for that many ticks, the log is no longer busy. */
+    private static final int IDLE_TICKS_MAX = 10;
+
+    /** How long pieces go through the page cache after a reader was behind. */
+    private static final int CACHED_TICKS = 4;
+
+    private final SegmentFile file;
+    private final LogDisk disk;
+
+    /** Null unless the log is busy. */
+    private volatile @Nullable Busy busy;
+
+    /** Whether the last change was a seal, so that no more appends are expected. */
+    private volatile boolean isSealed;
+
+    private volatile @Nullable IOException failure;
+
+    private static final class Busy {
+        final TailChunks chunks;
+
+        /** The file's size when it became busy. */
+        final long firstPosition;
+
+        // Guarded by the lock of the chunks.
+        long allocatedPosition;
+        long writtenPosition;
+
+        int idleTicks;
+        int cachedTicks;
+
+        Busy(TailChunks chunks, long firstPosition) {
+            this.chunks = chunks;
+            this.firstPosition = firstPosition;
+        }
+    }
+
+    BufferedFile(SegmentFile file, LogDisk disk) {
+        this.file = file;
+        this.disk = disk;
+    }
+
+    private BusyFiles busyFiles() {
+        return disk.volume().busyFiles();
+    }
+
+    /**
+     * Lets the next pieces stay in memory. Called by one thread, after it has synced a piece.
+     *
+     * @param sizeBytes about the size of this file
+     */
+    void expectPieces(long sizeBytes, int pieceBytes) throws IOException {
+        long aheadBytes =
+                Math.clamp(sizeBytes / pieceBytes, PIECES_AHEAD_MIN, PIECES_AHEAD_MAX)
+                        * (long) pieceBytes;
+        boolean isWanted = !isSealed && !disk.volume().space().isScarce() && busyFiles().prepare();
+        Busy now = isWanted ? markBusy() : null;
+        if (now == null) {
+            return;
+        }
+        long from;
+        synchronized (now.chunks) {
+            from = Math.max(now.firstPosition, now.allocatedPosition);
+        }
+        long bytes = sizeBytes + aheadBytes - from;
+        if (bytes >= aheadBytes / 2 && disk.volume().space().canSpare(aheadBytes)) {
+            // Without the lock, because an append may be waiting for it.
+            onAllocated(now, file.preallocate(from, bytes) ? from + bytes : -1);
+        }
+    }
+
+    private synchronized @Nullable Busy markBusy() throws IOException {
+        try {
+            if (busy == null && !file.isObsolete()) {
+                var next = new Busy(new TailChunks(busyFiles().pool()), file.size());
+                if (file.tryPin()) {
+                    busy = next;
+                    busyFiles().add(this);
+                }
+            }
+        } catch (IOException e) {
+            if (!file.isObsolete()) {
+                throw e;
+            }
+        }
+        Busy now = busy;
+        if (now != null) {
+            now.idleTicks = 0;
+        }
+        return now;
+    }
+
+    /**
+     * @param position the end of the allocated space, or -1 if there was too little
+     */
+    private synchronized void onAllocated(Busy requester, long position) throws IOException {
+        if (busy != requester) {
+            file.releasePreallocated();
+        } else if (position < 0) {
+            writeThrough();
+        } else {
+            synchronized (requester.chunks) {
+                requester.allocatedPosition = position;
+            }
+        }
+    }
+
+    void onSealed() {
+        isSealed = true;
+    }
+
+    /**
+     * Appends in memory.
+     *
+     * @param position the size of this file
+     * @return false, with nothing appended, if the bytes must go to the file
+     */
+    boolean tryBuffer(long position, ByteBuffer[] buffers, int count, long bytes) {
+        Busy now = busy;
+        if (now == null || failure != null) {
+            return false;
+        }
+        synchronized (now.chunks) {
+            if (now.chunks.isEmpty()) {
+                now.writtenPosition = position;
+            }
+            return position + bytes <= now.allocatedPosition
+                    && now.chunks.add(position, buffers, count, bytes);
+        }
+    }
+
+    @Override
+    public synchronized void append(ByteBuffer[] buffers, int count) throws IOException {
+        isSealed = false;
+        drain();
+        file.append(buffers, count);
+    }
+
+    /** Writes what is only in memory to the page cache, and returns the chunks to the pool. */
+    void drain() throws IOException {
+        writeBack(false);
+    }
+
+    /**
+     * A direct write costs far less than the page cache, but sends later readers to the disk. It is
+     * used only while all readers can be served from the chunks that are kept.
+     */
+    private synchronized void writeBack(boolean mayBypassCache) throws IOException {
+        if (failure != null) {
+            throw new IOException("cannot write " + path(), failure);
+        }
+        Busy now = busy;
+        if (now == null) {
+            return;
+        }
+        long from;
+        long end;
+        synchronized (now.chunks) {
+            if (now.chunks.isEmpty()) {
+                return;
+            }
+            from = now.writtenPosition;
+            end = now.chunks.endPosition();
+        }
+        TailPool pool = busyFiles().pool();
+        boolean isDirect = mayBypassCache && now.cachedTicks == 0 && !pool.isShort();
+        write(now.chunks, from, end, isDirect);
+        synchronized (now.chunks) {
+            now.writtenPosition = end;
+            now.chunks.dropBefore(isDirect ? end - pool.keptBytes() : end);
+        }
+    }
+
+    private void write(TailChunks chunks, long from, long end, boolean isDirect)
+            throws IOException {
+        var leases = new ArrayList<Lease>();
+        try {
+            for (long at = from; at < end; at += leases.getLast().bytes().remaining()) {
+                leases.add(Objects.requireNonNull(chunks.lease(at, end - at)));
+            }
+            ByteBuffer[] buffers = leases.stream().map(Lease::bytes).toArray(ByteBuffer[]::new);
+            if (isDirect && buffers.length > 1) {
+                file.appendUncached(buffers, buffers.length);
+            } else {
+                file.append(buffers, buffers.length);
+            }
+        } catch (IOException e) {
+            // Never a DiskFullException, which callers would retry. The journal has the records.
+            var permanent = new IOException("cannot write to the allocated space of " + path(), e);
+            failure = permanent;
+            throw permanent;
+        } finally {
+            leases.forEach(Lease::close);
+        }
+    }
+
+    @Override
+    public synchronized void onTick() throws IOException {
+        Busy now = busy;
+        if (now == null) {
+            return;
+        }
+        now.cachedTicks =
+                disk.takeLaggingReader() ? CACHED_TICKS : Math.max(0, now.cachedTicks - 1);
+        if (isSealed || now.idleTicks >= IDLE_TICKS_MAX || disk.volume().space().isScarce()) {
+            writeThrough();
+        } else if (now.idleTicks++ > 0) {
+            drain();
+        }
+    }
+
+    /** Sends all appends to the file from now on, and returns the memory and the disk space. */
+    synchronized void writeThrough() throws IOException {
+        Busy now = busy;
+        if (now != null) {
+            synchronized (now.chunks) {
+                now.allocatedPosition = 0;
+            }
+            drain();
+            file.releasePreallocated();
+            leave(now);
+        }
+    }
+
+    private void leave(Busy now) {
+        busy = null;
+        now.chunks.dropBefore(Long.MAX_VALUE);
+        busyFiles().remove(this);
+        file.unpin();
+    }
+
+    @Override
+    public int read(ByteBuffer target, long position) throws IOException {
+        Busy now = busy;
+        if (now == null) {
+            return file.read(target, position);
+        }
+        long at = position;
+        for (int count = -1; count != 0 && target.hasRemaining(); at += count) {
+            try (Lease lease = now.chunks.lease(at, target.remaining())) {
+                if (lease == null) {
+                    count = readFile(target, at, now.chunks.bytesBefore(at));
+                } else {
+                    count = lease.bytes().remaining();
+                    target.put(lease.bytes());
+                }
+            }
+        }
+        return (int) (at - position);
+    }
+
+    private int readFile(ByteBuffer target, long position, long bytesMax) throws IOException {
+        int limit = target.limit();
+        target.limit(target.position() + (int) Math.min(bytesMax, target.remaining()));
+        try {
+            return file.read(target, position);
+        } finally {
+            target.limit(limit);
+        }
+    }
+
+    /** The target copies the bytes before it returns, so a slow reader holds no memory. */
+    @Override
+    public long transferTo(long position, long bytes, WritableByteChannel target)
+            throws IOException {
+        Busy now = busy;
+        if (now == null) {
+            return file.transferTo(position, bytes, target);
+        }
+        try (Lease lease = now.chunks.lease(position, bytes)) {
+            if (lease != null) {
+                return target.write(lease.bytes());
+            }
+            // None are in the file only after a truncation, which the file reports.
+            long fileBytes = now.chunks.bytesBefore(position);
+            return file.transferTo(
+                    position, fileBytes == 0 ? bytes : Math.min(bytes, fileBytes), target);
+        }
+    }
+
+    @Override
+    public @Nullable FileChannel tryPin(long position, long bytes) throws IOException {
+        Busy now = busy;
+        return now == null || now.chunks.bytesBefore(position) >= bytes
+                ? file.tryPin(position, bytes)
+                : null;
+    }
+
+    @Override
+    public void unpin() {
+        file.unpin();
+    }
+
+    @Override
+    public @Nullable SharedChannel channelOrNull() {
+        return file.channelOrNull() == null ? null : this;
+    }
+
+    @Override
+    public synchronized void overwrite(ByteBuffer bytes, long position) throws IOException {
+        drain();
+        file.overwrite(bytes, position);
+    }
+
+    @Override
+    public synchronized void truncate(long sizeBytes) throws IOException {
+        writeThrough();
+        file.truncate(sizeBytes);
+    }
+
+    @Override
+    public void sync() throws IOException {
+        drain();
+        file.sync();
+    }
+
+    /** See {@link SegmentFile#syncJournaled}. */
+    void syncJournaled() throws IOException {
+        writeBack(true);
+        file.syncJournaled();
+    }
+
+    @Override
+    public synchronized long size() throws IOException {
+        Busy now = busy;
+        return now == null || now.chunks.isEmpty() ? file.size() : now.chunks.endPosition();
+    }
+
+    @Override
+    public Path path() {
+        return file.path();
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        try {
+            writeThrough();
+        } catch (IOException e) {
+            // Every later sync fails too, so the journal keeps the records.
+            leave(Objects.requireNonNull(busy));
+        }
+        file.close();
+    }
+}
