@@ -1,7 +1,6 @@
 package io.taffrail.bench.load;
 
 import io.taffrail.bench.LoadOptions;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.utils.Utils;
 
 /**
  * Creates a topic in advance, so that no benchmark measures topic creation. It uses the server's
@@ -21,10 +19,10 @@ public final class BenchTopic {
     private BenchTopic() {}
 
     public static void main(String[] args)
-            throws IOException, ExecutionException, InterruptedException {
+            throws ExecutionException, InterruptedException {
         var options =
-                new LoadOptions(args, "bootstrap", "create", "partitions", "replicas", "config");
-        Properties settings = Utils.loadProps(options.text("config", "/dev/null"));
+                new LoadOptions(args, "bootstrap", "create", "partitions", "replicas");
+        var settings = new Properties();
         settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, options.text("bootstrap"));
         try (Admin admin = Admin.create(settings)) {
             String topic = options.text("create");
