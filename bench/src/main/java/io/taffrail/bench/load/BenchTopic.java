@@ -18,10 +18,8 @@ public final class BenchTopic {
 
     private BenchTopic() {}
 
-    public static void main(String[] args)
-            throws ExecutionException, InterruptedException {
-        var options =
-                new LoadOptions(args, "bootstrap", "create", "partitions", "replicas");
+    public static void main(String[] args) throws ExecutionException, InterruptedException {
+        var options = new LoadOptions(args, "bootstrap", "create", "partitions", "replicas");
         var settings = new Properties();
         settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, options.text("bootstrap"));
         try (Admin admin = Admin.create(settings)) {

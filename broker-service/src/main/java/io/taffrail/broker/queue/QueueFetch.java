@@ -1,6 +1,7 @@
 package io.taffrail.broker.queue;
 
 import io.taffrail.broker.queue.state.AcquireOptions;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.QueueKey;
 import java.util.ArrayList;
@@ -19,6 +20,11 @@ public final class QueueFetch {
     public record Result(
             QueueKey key, @Nullable QueueDelivery delivery, @Nullable Rejection error) {}
 
+    private static final Rejection LED_ELSEWHERE =
+            new Rejection(
+                    ErrorCode.NOT_LEADER_OR_FOLLOWER,
+                    "this broker does not lead the partition: refresh the metadata and retry");
+
     public final AcquireOptions options;
 
     /** Whether it comes from a group member, and so counts when locks are divided. */
@@ -27,6 +33,7 @@ public final class QueueFetch {
     private final Queues queues;
     private final CompletableFuture<List<Result>> done = new CompletableFuture<>();
     private final List<Result> results = new ArrayList<>();
+    private volatile List<QueueKey> requested = List.of();
     private int records;
     private int bytes;
     private int pendingVisits;
@@ -47,6 +54,7 @@ public final class QueueFetch {
     }
 
     public CompletableFuture<List<Result>> begin(List<QueueKey> keys) {
+        requested = keys;
         visit(keys.iterator());
         return done;
     }
@@ -83,9 +91,20 @@ public final class QueueFetch {
         update(() -> isExpired = true);
     }
 
-    /** Completes without the deliveries that still wait for a write. */
+    /**
+     * Completes without the deliveries that still wait for a write. A hung disk blocks the loop
+     * that would report a new leader, and a consumer looks for one only after an error.
+     */
     public void abandon() {
-        update(() -> isAbandoned = true);
+        update(() -> {
+            for (QueueKey key : requested) {
+                if (queues.isLedElsewhere(key)
+                        && results.stream().noneMatch(each -> each.key().equals(key))) {
+                    results.add(new Result(key, null, LED_ELSEWHERE));
+                }
+            }
+            isAbandoned = true;
+        });
     }
 
     /** The remaining demand, or null if the fetch needs no more records. */

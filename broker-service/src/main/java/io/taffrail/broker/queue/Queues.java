@@ -80,6 +80,11 @@ public final class Queues {
         return ports.image().get();
     }
 
+    boolean isLedElsewhere(QueueKey key) {
+        var partition = image().partition(key.topicId(), key.partition());
+        return partition == null || partition.leader() != ports.localId();
+    }
+
     private SettingsCache settingsCache() {
         SettingsCache now = settingsCache;
         MetadataImage image = image();

@@ -110,6 +110,23 @@ class QueueScenarioTest {
         assertThat(await(fetch())).containsExactly(0L);
     }
 
+    @Test
+    void aFetchWhoseLoopDoesNotRunLearnsOfAnotherLeader() {
+        int follower =
+                partition(ClusterChecker.TOPIC).replicas().stream()
+                        .filter(id -> id != partition(ClusterChecker.TOPIC).leader())
+                        .findFirst()
+                        .orElseThrow();
+        var member = new QueueFetch(queuesOf(follower), memberFetch().options, true);
+        var done = member.begin(List.of(key));
+
+        member.abandon();
+
+        assertThat(done.join())
+                .extracting(each -> each.error().reason())
+                .containsExactly(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    }
+
     private QueueFetch memberFetch() {
         return new QueueFetch(leader, new AcquireOptions("member", 1, true, 1, -1), true);
     }
@@ -213,11 +230,15 @@ class QueueScenarioTest {
     }
 
     private Queues leaderOf(String topic) {
+        return queuesOf(partition(topic).leader());
+    }
+
+    private Queues queuesOf(int brokerId) {
         return await(
                 brokers.<Queues>call(
                         200,
                         new SimProcess(world.scheduler()),
-                        partition(topic).leader(),
+                        brokerId,
                         null,
                         (_, queues) -> completedFuture(queues)));
     }
