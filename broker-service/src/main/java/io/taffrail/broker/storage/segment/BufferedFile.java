@@ -104,7 +104,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         try {
             if (busy == null && !file.isObsolete()) {
                 var next = new Busy(new TailChunks(busyFiles().pool()), file.size());
-                if (file.tryPin()) {
+                if (file.tryBeginBusy()) {
                     busy = next;
                     busyFiles().add(this);
                 }
@@ -186,15 +186,19 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         }
         long from;
         long end;
+        long roomBytes;
         synchronized (now.chunks) {
             if (now.chunks.isEmpty()) {
                 return;
             }
             from = now.writtenPosition;
             end = now.chunks.endPosition();
+            roomBytes = now.allocatedPosition - end;
         }
         TailPool pool = busyFiles().pool();
-        boolean isDirect = mayBypassCache && now.cachedTicks == 0 && !pool.isShort();
+        // An append that finds no room would wait for the disk, and its whole loop with it.
+        boolean hasRoom = roomBytes >= 2 * (end - from) && !pool.isShort();
+        boolean isDirect = mayBypassCache && now.cachedTicks == 0 && hasRoom;
         write(now.chunks, from, end, isDirect);
         synchronized (now.chunks) {
             now.writtenPosition = end;
@@ -257,7 +261,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         busy = null;
         now.chunks.dropBefore(Long.MAX_VALUE);
         busyFiles().remove(this);
-        file.unpin();
+        file.endBusy();
     }
 
     @Override

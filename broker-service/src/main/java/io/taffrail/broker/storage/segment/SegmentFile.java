@@ -331,20 +331,32 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
 
     @Override
     public @Nullable FileChannel tryPin(long position, long bytes) throws IOException {
-        return tryPin()
-                ? Objects.requireNonNull(Objects.requireNonNull(file).channelOrNull())
-                        .tryPin(position, bytes)
-                : null;
+        AppendFile opened = use();
+        if (disk.volume().openFiles().tryPin()) {
+            return Objects.requireNonNull(opened.channelOrNull()).tryPin(position, bytes);
+        }
+        release();
+        return null;
     }
 
-    /** Keeps the file open until {@link #unpin}; false if too many files are pinned. */
-    boolean tryPin() throws IOException {
+    /** Keeps the file open until {@link #endBusy}; false if too many files are busy. */
+    boolean tryBeginBusy() throws IOException {
         use();
-        if (disk.volume().openFiles().tryPin()) {
+        if (disk.volume().openFiles().tryAddBusy()) {
             return true;
         }
         release();
         return false;
+    }
+
+    void endBusy() {
+        try {
+            Objects.requireNonNull(file).closeUncached();
+        } catch (IOException e) {
+            writeFailure = e;
+        }
+        release();
+        disk.volume().openFiles().removeBusy();
     }
 
     /** Whether appends of that many bytes from the position on are now certain to have space. */

@@ -32,10 +32,13 @@ public final class OpenFiles {
     private final int capacity;
     private final LinkedHashSet<Entry> open = new LinkedHashSet<>();
     private final Semaphore pins;
+    private final int busyMax;
+    private int busy;
 
     public OpenFiles(int capacity) {
         this.capacity = capacity;
         this.pins = new Semaphore(capacity / 2);
+        this.busyMax = Math.max(2, capacity / 8);
     }
 
     /** Leaves half of the process's descriptors to sockets. */
@@ -62,7 +65,22 @@ public final class OpenFiles {
 
     /** Makes room for one more file. */
     public void makeRoom() {
-        shrinkTo(capacity - 1);
+        shrinkTo(Math.max(0, capacity - 1 - busyCount()));
+    }
+
+    private synchronized int busyCount() {
+        return busy;
+    }
+
+    /** A busy log keeps its file open, and a second descriptor for direct writes. */
+    public synchronized boolean tryAddBusy() {
+        boolean hasRoom = busy < busyMax;
+        busy += hasRoom ? 1 : 0;
+        return hasRoom;
+    }
+
+    public synchronized void removeBusy() {
+        busy--;
     }
 
     /** Called when the process is out of file descriptors. Returns whether a file was closed. */

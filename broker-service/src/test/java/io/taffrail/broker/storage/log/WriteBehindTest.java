@@ -52,10 +52,10 @@ class WriteBehindTest {
         assumeTrue(Disk.real().canPreallocate(root), "needs ext4 or XFS");
         directory = open(root.resolve("live"));
         log = openLog(directory);
-        while (appended.size() < 5_500_000) {
+        while (appended.size() < 10_500_000) {
             appendAndCommit();
         }
-        assertThat(Files.size(segment())).isBetween(4_000_000L, appended.size() - 1L);
+        assertThat(Files.size(segment())).isBetween(9_000_000L, appended.size() - 1L);
     }
 
     @AfterEach
@@ -146,6 +146,32 @@ class WriteBehindTest {
         }
 
         assertThat(memory.takenBytes()).isZero();
+    }
+
+    @Test
+    void aLogThatIsNoLongerBusyKeepsOneDescriptor() throws IOException {
+        assertThat(descriptors()).isEqualTo(2);
+
+        for (int i = 0; i < 11; i++) {
+            directory.volume().busyFiles().tick();
+        }
+
+        assertThat(descriptors()).isOne();
+    }
+
+    private long descriptors() throws IOException {
+        Path file = segment().toRealPath();
+        try (var all = Files.list(Path.of("/proc/self/fd"))) {
+            return all.filter(each -> file.equals(targetOf(each))).count();
+        }
+    }
+
+    private static Path targetOf(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor);
+        } catch (IOException closedMeanwhile) {
+            return descriptor;
+        }
     }
 
     @Test

@@ -44,6 +44,9 @@ public interface AppendFile extends Closeable {
         append(buffers, count);
     }
 
+    /** Closes the additional descriptor that {@link #appendUncached} may have opened. */
+    default void closeUncached() throws IOException {}
+
     /**
      * Fills the buffer from the position on.
      *

@@ -88,6 +88,13 @@ final class RealFile implements AppendFile {
         append(last.limit(end));
     }
 
+    @Override
+    public void closeUncached() throws IOException {
+        try (var _ = uncached) {
+            uncached = null;
+        }
+    }
+
     static IOException translated(IOException e, Path path) {
         String message = e.getMessage();
         if (message != null && message.contains("Too many open files")) {
