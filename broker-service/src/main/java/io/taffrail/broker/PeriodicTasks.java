@@ -33,6 +33,9 @@ final class PeriodicTasks {
 
     private static final long SPACE_CHECK_MS = 500;
 
+    /** Leaves the disk to commits, and the loop to its other tasks. */
+    private static final long ERASE_STEP_MS = 5;
+
     private final Loop loop;
     private final Loop checkpointLoop;
     private final ControllerLink link;
@@ -109,7 +112,7 @@ final class PeriodicTasks {
         loop.execute(this::beginLivenessChecks);
         loop.execute(this::checkDisks);
         checkpointLoop.execute(() -> repeat(logs::refreshSpace, SPACE_CHECK_MS));
-        checkpointLoop.execute(() -> repeat(logs::eraseDeleted, eraseMs));
+        checkpointLoop.execute(this::erase);
     }
 
     private void followSessionTimeout(MetadataImage image) {
@@ -120,6 +123,10 @@ final class PeriodicTasks {
     private void repeat(Runnable task, long intervalMs) {
         task.run();
         checkpointLoop.schedule(intervalMs, () -> repeat(task, intervalMs));
+    }
+
+    private void erase() {
+        checkpointLoop.schedule(logs.eraseDeleted() ? ERASE_STEP_MS : eraseMs, this::erase);
     }
 
     /** A slow start looks like a pause, and is confirmed like one, but needs no warning. */

@@ -22,6 +22,7 @@ import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.LogReport.Condition;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -100,9 +102,9 @@ public final class LogDirStore implements LogStore {
                     replayed.frames(),
                     directory.path());
         }
-        if (replayed.isLastIncomplete()) {
+        if (replayed.isLastIncomplete() && replayed.damage() == null) {
             LOG.warn(
-                    "the last frame of the journal in {} is incomplete, and was not restored. After a power loss, its records had not been acknowledged. Otherwise the disk has damaged it, and this broker may have lost them",
+                    "the last frame of the journal in {} is incomplete, and was not restored. This is normal after a power loss during a write, whose records had not been acknowledged",
                     directory.path());
         }
     }
@@ -262,6 +264,9 @@ public final class LogDirStore implements LogStore {
     @Override
     public void follow(MetadataImage image, Set<UUID> unsyncedTopics) {
         doubts.follow(image, unsyncedTopics);
+        boolean mayWriteBehind =
+                image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.WRITE_BEHIND;
+        dirs.directories().forEach(each -> each.volume().busyFiles().enable(mayWriteBehind));
     }
 
     @Override
@@ -466,9 +471,20 @@ public final class LogDirStore implements LogStore {
         inEachDirectory(each -> each.volume().busyFiles().tick());
     }
 
-    /** Erases the records of deleted logs from the journals. Do not call on a partition's loop. */
-    public void eraseDeleted() {
-        inEachDirectory(each -> each.journal().erase());
+    /**
+     * Does one step of erasing the records of deleted logs from the journals. Call on one thread,
+     * and not on a partition's loop.
+     *
+     * @return whether more steps may remain
+     */
+    public boolean eraseDeleted() {
+        var hasMore = new AtomicBoolean();
+        inEachDirectory(each -> {
+            if (each.journal().erase()) {
+                hasMore.set(true);
+            }
+        });
+        return hasMore.get();
     }
 
     private interface DirectoryTask {

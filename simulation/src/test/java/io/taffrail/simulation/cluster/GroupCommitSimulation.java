@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -50,6 +51,7 @@ final class GroupCommitSimulation {
     /** The running sync and its own, each after a commit that finds no room in the journal. */
     private static final long WAIT_NS_MAX = 5 * SYNC_NS_MAX;
 
+    private static final int FRAME_MAGIC = 0x54464A31;
     private static final int TICKS_UNTIL_IDLE = 11;
 
     private static final int STARTS = 4;
@@ -169,21 +171,31 @@ final class GroupCommitSimulation {
         }
     }
 
-    /** Flips a bit after a frame's header, if it hits a frame. */
+    /** Flips a bit after the header of a frame, which is often the last one. */
     private void damageJournal() throws IOException {
-        List<Path> files =
-                disk.allFiles().stream()
-                        .filter(each -> each.getParent().endsWith(Journal.DIRECTORY))
-                        .toList();
-        if (!files.isEmpty()) {
-            Path file = files.get(random.nextInt(files.size()));
-            long blocks = disk.size(file) / AppendFile.BLOCK_BYTES;
-            if (blocks > 0) {
-                disk.flipBit(file, random.nextLong(blocks) * AppendFile.BLOCK_BYTES + 100, 0);
-                isJournalDamaged = true;
+        var frames = new TreeMap<Long, Frame>();
+        for (Path path : disk.allFiles()) {
+            if (path.getParent().endsWith(Journal.DIRECTORY)) {
+                try (AppendFile file = disk.open(path)) {
+                    for (long at = 0; at < file.size(); at += AppendFile.BLOCK_BYTES) {
+                        var header = ByteBuffer.allocate(48);
+                        file.read(header, at);
+                        if (header.getInt(0) == FRAME_MAGIC) {
+                            frames.put(header.getLong(32), new Frame(path, at));
+                        }
+                    }
+                }
             }
         }
+        if (!frames.isEmpty()) {
+            List<Frame> newestFirst = List.copyOf(frames.descendingMap().values());
+            Frame frame = newestFirst.get(random.nextBoolean() ? 0 : random.nextInt(frames.size()));
+            disk.flipBit(frame.file, frame.position + 100, 0);
+            isJournalDamaged = true;
+        }
     }
+
+    private record Frame(Path file, long position) {}
 
     private void start() throws IOException {
         process = new SimProcess(scheduler);
@@ -214,7 +226,9 @@ final class GroupCommitSimulation {
                 isJournalDamaged || !wasKilled || !replayed.isLastIncomplete(),
                 "a kill is reported as damage");
         boolean isLossReported =
-                isJournalDamaged && (replayed.damage() != null || replayed.isLastIncomplete());
+                isJournalDamaged
+                        && (replayed.damage() != null
+                                || (!wasKilled && replayed.isLastIncomplete()));
         isJournalDamaged = false;
         var threads = new SimWork(process, random, () -> SYNC_NS_MAX);
         syncs = new SimSyncs(directory, clock, DiskObserver.NONE, threads);

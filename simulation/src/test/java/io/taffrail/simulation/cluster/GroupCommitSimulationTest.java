@@ -47,6 +47,7 @@ class GroupCommitSimulationTest {
         "an idle log keeps its memory, segment.BufferedFile, onTick, NOTHING",
         "a tail stays in memory when syncs are deferred, segment.Segment, drain, NOTHING",
         "frames become obsolete before their segments are synced, journal.UnsyncedSegments, add, NOTHING",
+        "a damaged last frame goes unnoticed after a kill, journal.LastFrame, write, NOTHING",
         "a paced sync does not reach the disk, segment.SegmentFile, syncJournaled, NOTHING",
     })
     void aPlantedBugIsFound(String what, String className, String methodName, Behaviour behaviour)

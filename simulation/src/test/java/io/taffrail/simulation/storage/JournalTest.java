@@ -453,7 +453,9 @@ class JournalTest {
         directory.deleteLog(ORDERS);
         commit(payments, laterCommits);
 
-        directory.journal().erase();
+        while (directory.journal().erase()) {
+            // One step at a time.
+        }
 
         for (Path file : disk.allFiles()) {
             assertThat(new String(Checkpoint.readAll(disk, file), StandardCharsets.ISO_8859_1))

@@ -122,7 +122,9 @@ final class Syncs {
     private void erase() {
         try {
             stage.directory().journal().requestErasure();
-            stage.directory().journal().erase();
+            while (stage.directory().journal().erase() && stage.random.nextInt(8) > 0) {
+                // Sometimes other actions follow before the remaining steps.
+            }
         } catch (IOException e) {
             fail(e);
         }

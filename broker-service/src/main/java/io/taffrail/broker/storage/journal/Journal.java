@@ -68,6 +68,7 @@ public final class Journal {
     private final UUID id;
     private final Size size;
     private final UnsyncedSegments unsynced;
+    private final LastFrame lastFrame;
 
     /** The logs that may be in a frame. Read without the lock. */
     private final Set<String> logs = ConcurrentHashMap.newKeySet();
@@ -88,6 +89,10 @@ public final class Journal {
     /** Frames before this one may hold records of deleted logs. */
     private long eraseBeforeSequence;
 
+    // Owned by the thread that calls erase(): the first frame that its current pass keeps, or 0.
+    private long erasingBeforeSequence;
+    private boolean areErasedFramesObsolete;
+
     private volatile @Nullable IOException failure;
 
     /**
@@ -100,6 +105,7 @@ public final class Journal {
         this.id = id;
         this.size = size;
         this.unsynced = new UnsyncedSegments(size);
+        this.lastFrame = new LastFrame(disk, path);
     }
 
     /** The journal ID in a file name, or null if it is not the name of a journal file. */
@@ -148,18 +154,26 @@ public final class Journal {
             if (growthBytes > 0) {
                 disk.space().admit(FreeSpace.Writer.PRODUCER, growthBytes);
             }
+            // Otherwise the segments have these tails, and a kill cannot take them.
+            boolean mayBeOnlyCopy = !disk.busyFiles().isEmpty();
+            if (mayBeOnlyCopy) {
+                lastFrame.open();
+            }
             var names = new ArrayList<String>(tails.size());
             for (LogTail tail : tails) {
                 next.add(tail);
                 names.add(tail.log());
             }
             write(next, names);
+            unsynced.add(tails, nextSequence - 1, position - frameBytes);
+            if (mayBeOnlyCopy) {
+                lastFrame.write(nextSequence - 1);
+            }
         } catch (DiskFullException e) {
             return 0;
         } catch (IOException e) {
             throw failed(e);
         }
-        unsynced.add(tails, nextSequence - 1, position - frameBytes);
         return frameBytes;
     }
 
@@ -194,16 +208,26 @@ public final class Journal {
         eraseBeforeSequence = regions.isEmpty() ? 0 : nextSequence;
     }
 
-    /** Removes the frames from before {@link #requestErasure}. Commits may run concurrently. */
-    public void erase() throws IOException {
+    /**
+     * Does one step of removing the frames from before {@link #requestErasure}. Called by one
+     * thread; commits may run concurrently.
+     *
+     * @return whether more steps may remain
+     */
+    public boolean erase() throws IOException {
         try {
-            long sequence = leaveErasedRegion();
-            if (sequence > 0) {
-                syncBefore(sequence, 1);
-                eraseBefore(sequence);
+            if (erasingBeforeSequence == 0) {
+                erasingBeforeSequence = leaveErasedRegion();
+                areErasedFramesObsolete = false;
             }
+            if (erasingBeforeSequence > 0 && !eraseBefore(erasingBeforeSequence)) {
+                onErasedBefore(erasingBeforeSequence);
+                erasingBeforeSequence = 0;
+            }
+            return erasingBeforeSequence > 0;
         } catch (DiskFullException e) {
             // The next call retries.
+            return false;
         } catch (IOException e) {
             throw failed(e);
         }
@@ -220,17 +244,27 @@ public final class Journal {
                 : regions.get(current).firstSequence();
     }
 
-    private void eraseBefore(long sequence) throws IOException {
-        // Recovery requires the older frames until a new frame marks them as obsolete.
-        writeEmptyFrame();
+    /** False if nothing was left to do. */
+    private boolean eraseBefore(long sequence) throws IOException {
+        throwIfFailed();
+        if (sync(unsynced.takeBefore(sequence, 1))) {
+            return true;
+        }
+        if (!areErasedFramesObsolete) {
+            // Recovery requires the older frames until a new frame marks them as obsolete.
+            writeEmptyFrame();
+            areErasedFramesObsolete = true;
+        }
         for (JournalRegion region : regions) {
-            while (region.eraseSome(sequence)) {
-                throwIfFailed();
+            if (region.eraseSome(sequence)) {
+                return true;
             }
         }
-        synchronized (this) {
-            eraseBeforeSequence = eraseBeforeSequence <= sequence ? 0 : eraseBeforeSequence;
-        }
+        return false;
+    }
+
+    private synchronized void onErasedBefore(long sequence) {
+        eraseBeforeSequence = eraseBeforeSequence <= sequence ? 0 : eraseBeforeSequence;
     }
 
     private synchronized void writeEmptyFrame() throws IOException {
@@ -332,9 +366,10 @@ public final class Journal {
      */
     private void rotate() throws IOException {
         int next = (current + 1) % regions.size();
-        syncBefore(
-                regions.get((next + 2) % regions.size()).firstSequence(),
-                SegmentSyncs.STEP_SEGMENTS);
+        long firstKept = regions.get((next + 2) % regions.size()).firstSequence();
+        while (sync(unsynced.takeBefore(firstKept, SegmentSyncs.STEP_SEGMENTS))) {
+            // Each step records its progress.
+        }
         regions.get(next).beginAt(nextSequence);
         current = next;
         rotations++;
@@ -378,13 +413,6 @@ public final class Journal {
     /** Syncs segments that have waited long; false if none is due. Commits may run concurrently. */
     public boolean syncOld() throws IOException {
         return sync(unsynced.takeOld());
-    }
-
-    /** Syncs the segments that depend on a frame before that one, that many at a time. */
-    private void syncBefore(long sequence, int segmentsMax) throws IOException {
-        while (sync(unsynced.takeBefore(sequence, segmentsMax))) {
-            // Each step records its progress.
-        }
     }
 
     private boolean sync(List<Backlog> step) throws IOException {
@@ -451,5 +479,6 @@ public final class Journal {
             region.close();
         }
         regions = List.of();
+        lastFrame.close();
     }
 }

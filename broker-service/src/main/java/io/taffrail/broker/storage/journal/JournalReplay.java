@@ -76,10 +76,8 @@ public final class JournalReplay {
 
     public Replayed replay() throws IOException {
         try {
-            TreeMap<Long, Found> frames = findFrames();
-            return frames.isEmpty()
-                    ? new Replayed(0, 0, null, !invalidSequences.isEmpty())
-                    : applyFrames(frames);
+            return applyFrames(
+                    findFrames(), LastFrame.read(disk, directory.resolve(Journal.DIRECTORY)));
         } finally {
             for (AppendFile file : files) {
                 file.close();
@@ -87,9 +85,12 @@ public final class JournalReplay {
         }
     }
 
-    private Replayed applyFrames(TreeMap<Long, Found> frames) throws IOException {
-        long last = frames.lastKey();
-        long oldest = frames.lastEntry().getValue().header().oldest();
+    /**
+     * @param written a frame that is known to have been complete, or 0
+     */
+    private Replayed applyFrames(TreeMap<Long, Found> frames, long written) throws IOException {
+        long last = Math.max(written, frames.isEmpty() ? 0 : frames.lastKey());
+        long oldest = frames.isEmpty() ? 1 : frames.lastEntry().getValue().header().oldest();
         frames.headMap(oldest).clear();
         long missing = last - oldest + 1 - frames.size();
         if (missing > 0) {
@@ -97,7 +98,7 @@ public final class JournalReplay {
                     ("%d of the %d required frames are damaged: their data is lost on this broker unless the"
                                     + " segments contain it")
                             .formatted(missing, last - oldest + 1);
-            frames.headMap(afterLastLongGap(frames.keySet())).clear();
+            frames.headMap(afterLastLongGap(frames.keySet(), last)).clear();
         }
         Map<String, Long> forgottenAt = forgottenAt(frames.values());
         int pendingBytes = 0;
@@ -120,14 +121,14 @@ public final class JournalReplay {
         return new Replayed(frames.size(), bytes, damage, invalidSequences.contains(last + 1));
     }
 
-    private static long afterLastLongGap(Set<Long> sequences) {
+    private static long afterLastLongGap(Set<Long> sequences, long last) {
         long first = 0;
         long previous = 0;
         for (long sequence : sequences) {
             first = sequence - previous > 2 ? sequence : first;
             previous = sequence;
         }
-        return first;
+        return last - previous >= 2 ? last : first;
     }
 
     private void collect(Tail tail) throws IOException {
@@ -160,7 +161,6 @@ public final class JournalReplay {
             try (AppendFile segment = disk.open(path)) {
                 segment.sync();
             }
-            disk.releasePreallocated(path);
         }
     }
 

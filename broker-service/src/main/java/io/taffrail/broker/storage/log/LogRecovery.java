@@ -46,6 +46,9 @@ public final class LogRecovery {
             boolean isClean,
             BeforeTruncation beforeTruncation) {}
 
+    /** A smaller segment cannot have taken much space in advance. */
+    private static final long BUSY_BYTES_MIN = 64 << 10;
+
     private final Start start;
     private final Disk disk;
     private final Path directory;
@@ -216,6 +219,9 @@ public final class LogRecovery {
             }
             checkedFromOffset = Math.min(checkedFromOffset, segment.baseOffset());
             end = checkTail(segment, nextBase);
+            if (segment.sizeBytes() >= BUSY_BYTES_MIN) {
+                disk.releasePreallocated(segment.file().path());
+            }
             boolean isHole = isSealed && end < nextBase;
             if (isHole && end < start.recoveryPoint()) {
                 throw new DamagedLogException(

@@ -24,6 +24,7 @@ public final class BusyFiles {
     private final TailPool pool;
     private final Set<Entry> files = new LinkedHashSet<>();
     private volatile @Nullable Boolean canPreallocate;
+    private volatile boolean isEnabled = true;
 
     BusyFiles(Disk disk, Path directory, TailPool pool) {
         this.disk = disk;
@@ -35,8 +36,16 @@ public final class BusyFiles {
         return pool;
     }
 
+    /** Files that are busy stay so until they have used their space, or for a few ticks. */
+    public void enable(boolean isAllowed) {
+        isEnabled = isAllowed;
+    }
+
     /** Makes memory available; false if appends must go to their files. It can take long. */
     public boolean prepare() {
+        if (!isEnabled) {
+            return false;
+        }
         Boolean isSupported = canPreallocate;
         if (isSupported == null) {
             isSupported = disk.canPreallocate(directory);
@@ -51,6 +60,10 @@ public final class BusyFiles {
 
     public synchronized void remove(Entry file) {
         files.remove(file);
+    }
+
+    public synchronized boolean isEmpty() {
+        return files.isEmpty();
     }
 
     private synchronized List<Entry> all() {

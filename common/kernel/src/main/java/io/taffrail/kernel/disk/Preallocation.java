@@ -10,6 +10,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Set;
 
 /** Allocates disk space beyond the end of a file, with Linux's {@code fallocate}. */
@@ -75,7 +76,10 @@ final class Preallocation {
             return;
         }
         try (var opened = new RandomAccessFile(file.toFile(), "rw")) {
+            // Retention uses that time for records without a timestamp.
+            FileTime written = Files.getLastModifiedTime(file);
             opened.setLength(opened.length());
+            Files.setLastModifiedTime(file, written);
         } catch (IOException e) {
             // The space returns when the file grows into it, or is deleted.
         }

@@ -106,6 +106,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, controllers with a node secret require it of each other. */
     public static final short QUORUM_SECRET = 9;
 
+    /** From this level on, the journal can have the only copy of a record, also after a kill. */
+    public static final short WRITE_BEHIND = 9;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }
