@@ -128,7 +128,8 @@ public final class JournalReplay {
             first = sequence - previous > 2 ? sequence : first;
             previous = sequence;
         }
-        return last - previous >= 2 ? last : first;
+        // A missing last frame is known from LastFrame, which never names a discard entry.
+        return last - previous > 2 ? last : first;
     }
 
     private void collect(Tail tail) throws IOException {
