@@ -134,6 +134,9 @@ public final class DeliveryPolicy {
                 if (slowdown == null && !wasOvertaken) {
                     slowdown = new Slowdown(request.sequence, nowMs);
                 }
+                if (slowdown != null && attempt.status() == null) {
+                    slowdown.isOutage = true;
+                }
             }
         }
     }
@@ -141,7 +144,7 @@ public final class DeliveryPolicy {
     /** The request's share of the concurrency, plus its wait for the endpoint's rate limit. */
     private double costMs(Request request, Attempt attempt, long nowMs) {
         double shareMs = attempt.durationNs() / 1e6 / request.limit;
-        return slowdown != null && request.sequence > slowdown.firstSequence
+        return slowdown != null && !slowdown.isOutage && request.sequence > slowdown.firstSequence
                 ? shareMs + (double) Math.min(RATE_INTERVAL_MS_MAX, nowMs - slowdown.startMs)
                 : shareMs;
     }

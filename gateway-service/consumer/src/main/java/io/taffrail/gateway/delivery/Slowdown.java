@@ -10,6 +10,10 @@ final class Slowdown {
     final long firstSequence;
 
     final long startMs;
+
+    /** Whether a connection failed, which shows an outage and not a rate limit. */
+    boolean isOutage;
+
     private int pauses;
     private long pauseEndMs;
 

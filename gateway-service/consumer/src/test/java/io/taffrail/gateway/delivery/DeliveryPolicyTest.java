@@ -686,6 +686,20 @@ class DeliveryPolicyTest {
     }
 
     @Test
+    void anOutageDoesNotDelayTheRetriesOfLaterFailures() {
+        send(NO_CONNECTION, 0);
+
+        var settlement =
+                policy.finish(
+                        policy.start(1, 20_000),
+                        SimulatedWebhook.attempt(500, 1, 0),
+                        RETRIES,
+                        20_000);
+
+        assertThat(settlement).isEqualTo(Settlement.RELEASE);
+    }
+
+    @Test
     void successesRaiseTheConcurrencyAndOverloadHalvesIt() {
         IntStream.range(0, 100).forEach(_ -> send(204, 0));
         send(502, 0);

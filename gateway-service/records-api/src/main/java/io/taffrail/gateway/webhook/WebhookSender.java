@@ -155,7 +155,7 @@ final class WebhookSender implements AutoCloseable {
         String text = "";
         long retryAfterMs = 0;
         boolean isInvalid = false;
-        try (ClassicHttpResponse response = execute(post)) {
+        try (ClassicHttpResponse response = execute(post, body)) {
             status = response.getCode();
             Header retryAfter = response.getFirstHeader("Retry-After");
             if (retryAfter != null && (status == 429 || status == 503)) {
@@ -197,7 +197,7 @@ final class WebhookSender implements AutoCloseable {
     /**
      * Retries once if the endpoint has closed a kept-alive connection, which it may do at any time.
      */
-    private ClassicHttpResponse execute(HttpPost post) throws IOException {
+    private ClassicHttpResponse execute(HttpPost post, Body body) throws IOException {
         var host = new HttpHost(post.getScheme(), post.getAuthority());
         var context = HttpClientContext.create();
         Header[] headers = post.getHeaders();
@@ -212,6 +212,8 @@ final class WebhookSender implements AutoCloseable {
             if (!wasReused || post.isCancelled() || Thread.currentThread().isInterrupted()) {
                 throw e;
             }
+            // The retry alone decides whether the endpoint was reached.
+            body.isSent = false;
             // The client has added headers that it would reject as duplicates.
             post.setHeaders(headers);
             post.addHeader("Connection", "close");

@@ -110,6 +110,34 @@ class WebhookSenderTest {
     }
 
     @Test
+    void anEndpointThatHasStoppedIsUnreachableDespiteAKeptAliveConnection() throws IOException {
+        var server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    var _ = exchange.getRequestBody().readAllBytes();
+                    exchange.sendResponseHeaders(204, -1);
+                    exchange.close();
+                });
+        server.start();
+        String origin = "http://127.0.0.1:" + server.getAddress().getPort();
+        var secrets = List.of(WebhookSecrets.generate());
+        var message = new Message("id", null, new byte[1]);
+        try (var sender =
+                new WebhookSender(
+                        new AllowList(List.of(origin)),
+                        _ -> List.of(LOOPBACK),
+                        1,
+                        Clock.system())) {
+            assertThat(sender.send(URI.create(origin), secrets, message).status()).isEqualTo(204);
+            server.stop(0);
+
+            assertThat(sender.send(URI.create(origin), secrets, message).outcome())
+                    .isEqualTo(AttemptOutcome.UNREACHABLE);
+        }
+    }
+
+    @Test
     void anInvalidResponseIsNotAFailedConnection() throws IOException {
         for (String header :
                 List.of("X: " + "x".repeat(9_000), "Content-Length: many", "no colon")) {
