@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -29,11 +30,13 @@ public final class AuditTrail {
     private static final int WAITING_MAX = 10_000;
     private static final int ATTEMPTS_MAX = 600;
     private static final int TIMEOUT_MS = 10_000;
+    private static final long RETRY_MS = 1_000;
 
     private record Entry(Caller caller, Audit audit) {}
 
     private final Supplier<MetadataImage> images;
     private final BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller;
+    private final Executor executor;
     private final Executor retryExecutor;
     private final Queue<Entry> waiting = new ArrayDeque<>();
 
@@ -43,15 +46,21 @@ public final class AuditTrail {
     public AuditTrail(
             Supplier<MetadataImage> images,
             BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller) {
-        this(images, controller, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+        this(
+                images,
+                controller,
+                ForkJoinPool.commonPool(),
+                CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS));
     }
 
     AuditTrail(
             Supplier<MetadataImage> images,
             BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller,
+            Executor executor,
             Executor retryExecutor) {
         this.images = images;
         this.controller = controller;
+        this.executor = executor;
         this.retryExecutor = retryExecutor;
     }
 
@@ -65,7 +74,9 @@ public final class AuditTrail {
                                         NodeClient.HIGHEST_COMMON,
                                         TIMEOUT_MS,
                                         ChangeApiKeyResponse.class)
-                                .thenApply(response -> response.errorCode() == 0));
+                                .thenApply(response -> response.errorCode() == 0),
+                link.executor(),
+                task -> link.executor().schedule(RETRY_MS, task));
     }
 
     public void record(Caller caller, Audit audit) {
@@ -109,18 +120,20 @@ public final class AuditTrail {
                 CompletableFuture.completedFuture(entry)
                         .thenCompose(each -> controller.apply(each.caller(), each.audit()))
                         .exceptionally(_ -> false)
-                        .thenAcceptAsync(isStored -> {
-                            if (!isStored && attempt < ATTEMPTS_MAX) {
-                                retryExecutor.execute(() -> send(entry, attempt + 1));
-                                return;
-                            }
-                            if (!isStored) {
-                                LOG.warn(
-                                        "{} is missing from the history: no controller accepted it",
-                                        entry.audit().kind());
-                            }
-                            sendNext();
-                        });
+                        .thenAcceptAsync(
+                                isStored -> {
+                                    if (!isStored && attempt < ATTEMPTS_MAX) {
+                                        retryExecutor.execute(() -> send(entry, attempt + 1));
+                                        return;
+                                    }
+                                    if (!isStored) {
+                                        LOG.warn(
+                                                "{} is missing from the history: no controller accepted it",
+                                                entry.audit().kind());
+                                    }
+                                    sendNext();
+                                },
+                                executor);
     }
 
     private void sendNext() {

@@ -10,7 +10,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -88,7 +87,7 @@ public final class ForwardingHandler implements ApiHandler {
                                 ApiMessage.class);
         forwarded.whenComplete((response, failure) -> {
             if (failure == null) {
-                afterMetadataRefresh(() -> exchange.respond(response));
+                respondAfterMetadataRefresh(exchange, response);
             } else {
                 Errors error =
                         isOlderController(failure)
@@ -102,13 +101,13 @@ public final class ForwardingHandler implements ApiHandler {
     /**
      * Responds once this node has the change, because the client's next request may depend on it.
      */
-    private void afterMetadataRefresh(Runnable response) {
+    private void respondAfterMetadataRefresh(Exchange exchange, ApiMessage response) {
         if (READ_ONLY_APIS.contains(ApiKeys.forId(range.key()))) {
-            response.run();
+            exchange.respond(response);
         } else {
-            link.refresh()
-                    .completeOnTimeout(false, REFRESH_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                    .thenRun(response);
+            exchange.executor()
+                    .completeOnTimeout(link.refresh(), false, REFRESH_TIMEOUT_MS)
+                    .thenRun(() -> exchange.respond(response));
         }
     }
 

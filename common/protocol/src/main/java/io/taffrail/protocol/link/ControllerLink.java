@@ -6,6 +6,7 @@ import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
+import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.client.Lane;
 import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeClient;
@@ -176,6 +177,11 @@ public final class ControllerLink implements AutoCloseable {
     /** The cluster's metadata; empty before the first response. */
     public MetadataImage image() {
         return followed.current();
+    }
+
+    /** The loop of the link, for short tasks that use it. */
+    public TimedExecutor executor() {
+        return loop;
     }
 
     /**

@@ -59,6 +59,7 @@ class AuditTrailTest {
                                                 new IOException("no controller"))
                                         : CompletableFuture.completedFuture(
                                                 stored.add(audit.resourceName())),
+                        Runnable::run,
                         Runnable::run);
 
         for (String group : List.of("a", "b", "c")) {
