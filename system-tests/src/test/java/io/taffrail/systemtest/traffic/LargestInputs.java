@@ -89,7 +89,9 @@ final class LargestInputs {
                         .returningAtLeast(100 * KB),
                 of(ApiKeys.LIST_OFFSETS).listing("partitions"),
                 of(ApiKeys.OFFSET_FOR_LEADER_EPOCH).listing("partitions"),
-                of(ApiKeys.DESCRIBE_PRODUCERS).listing("topics").returningAtLeast(PRODUCERS * 30),
+                of(ApiKeys.DESCRIBE_PRODUCERS)
+                        .listing("partition_indexes")
+                        .returningAtLeast(PRODUCERS * 30),
                 of(ApiKeys.DELETE_RECORDS).listing("partitions").distinctNumbers("partition_index"),
                 of(ApiKeys.DESCRIBE_LOG_DIRS));
     }
