@@ -1,7 +1,7 @@
 package io.taffrail.kernel.runtime;
 
 import java.util.ArrayDeque;
-import java.util.PriorityQueue;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,7 +27,7 @@ public final class ThreadLoop implements Loop {
     private volatile boolean closed;
 
     // Owned by the loop's thread.
-    private final PriorityQueue<ScheduledTask> timers = new PriorityQueue<>();
+    private final TreeSet<ScheduledTask> timers = new TreeSet<>();
     private final ArrayDeque<Runnable> idleTasks = new ArrayDeque<>();
 
     /** Handles an exception from a task. It indicates a bug, so the owner decides what to stop. */
@@ -75,7 +75,11 @@ public final class ThreadLoop implements Loop {
         if (isCurrent()) {
             timers.add(scheduled);
         } else {
-            execute(() -> timers.add(scheduled));
+            execute(() -> {
+                if (scheduled.task != null) {
+                    timers.add(scheduled);
+                }
+            });
         }
         return scheduled;
     }
@@ -142,8 +146,8 @@ public final class ThreadLoop implements Loop {
 
     private boolean runDueTimers() {
         boolean worked = false;
-        while (!timers.isEmpty() && timers.peek().dueNs - clock.nanoTime() <= 0 && !closed) {
-            Runnable task = timers.remove().task;
+        while (!timers.isEmpty() && timers.first().dueNs - clock.nanoTime() <= 0 && !closed) {
+            Runnable task = timers.removeFirst().task;
             if (task != null) {
                 runTask(task);
                 worked = true;
@@ -167,7 +171,7 @@ public final class ThreadLoop implements Loop {
             if (timers.isEmpty()) {
                 LockSupport.park(this);
             } else {
-                long waitNs = timers.peek().dueNs - clock.nanoTime();
+                long waitNs = timers.first().dueNs - clock.nanoTime();
                 if (waitNs > 0) {
                     LockSupport.parkNanos(this, waitNs);
                 }
@@ -186,11 +190,11 @@ public final class ThreadLoop implements Loop {
         thread.wakeAll();
     }
 
-    private static final class ScheduledTask implements Timer, Comparable<ScheduledTask> {
+    private final class ScheduledTask implements Timer, Comparable<ScheduledTask> {
         final long dueNs;
         final long sequence;
 
-        /** Null once cancelled: the timer stays in the queue, and must not keep a request alive. */
+        /** Null once cancelled, because the loop may remove the timer only later. */
         volatile @Nullable Runnable task;
 
         ScheduledTask(long dueNs, long sequence, Runnable task) {
@@ -202,6 +206,13 @@ public final class ThreadLoop implements Loop {
         @Override
         public void cancel() {
             task = null;
+            if (isCurrent()) {
+                timers.remove(this);
+            } else {
+                // Not worth waking the loop: it runs this by the time that the timer is due.
+                queued.incrementAndGet();
+                mailbox.add(() -> timers.remove(this));
+            }
         }
 
         @Override
