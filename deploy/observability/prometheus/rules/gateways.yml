@@ -24,7 +24,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The mirror of {{ $value }} topics has stopped"
-          description: "New records of the source are not copied. Start taffrail mirror run. If the source is lost, run taffrail mirror promote --force."
+          description: "New records of the source are not copied. Start taffrail mirror run. If the whole source is lost, promote all topics with taffrail mirror promote --force."
 
       # A copy that has never caught up has a lag only in records.
       - alert: TaffrailMirrorBehind
@@ -42,6 +42,14 @@ groups:
         annotations:
           summary: "The mirror of {{ $labels.topic }} reports a problem in {{ $value }} partitions"
           description: "The copy may differ from its source. Run taffrail mirror status for the cause."
+
+      - alert: TaffrailMirrorIncomplete
+        expr: max by (cluster, namespace, release, kind) (taffrail_mirror_incomplete) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The mirror's copy of {{ $labels.kind }} is incomplete"
+          description: "A failover would lack this state. Run taffrail mirror status for the cause."
 
       - alert: TaffrailRebalancesOften
         expr: sum by (cluster, namespace, release, group) (increase(taffrail_group_rebalances_total[10m])) > 10

@@ -549,6 +549,8 @@ tests:
       - {series: 'taffrail_mirror_lag_seconds{cluster="working", topic="t"}', values: "1x10"}
       - {series: 'taffrail_mirror_problems{cluster="working", topic="t"}', values: "0x10"}
       - {series: 'taffrail_mirror_problems{cluster="gap", topic="t"}', values: "2x10"}
+      - {series: 'taffrail_mirror_incomplete{cluster="working", kind="groups"}', values: "1x10"}
+      - {series: 'taffrail_mirror_incomplete{cluster="stopped", kind="groups"}', values: "0x10"}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 1m
@@ -563,6 +565,8 @@ tests:
           - labels: 'ALERTS{alertname="TaffrailMirrorBehind", alertstate="firing", severity="warning", cluster="first"}'
             value: 1
           - labels: 'ALERTS{alertname="TaffrailMirrorProblem", alertstate="firing", severity="warning", cluster="gap", topic="t"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailMirrorIncomplete", alertstate="firing", severity="warning", cluster="working", kind="groups"}'
             value: 1
 
   - name: a certificate is reported in its last 30 days, until it is renewed

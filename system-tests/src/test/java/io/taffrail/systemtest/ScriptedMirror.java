@@ -3,6 +3,7 @@ package io.taffrail.systemtest;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import java.time.Duration;
 import java.util.HashMap;
@@ -57,6 +58,22 @@ public final class ScriptedMirror implements AutoCloseable {
     public void report(String topic, long reportedMs, MirrorStatus.Partition... partitions)
             throws Exception {
         report(topic, new MirrorStatus(reportedMs, List.of(partitions)).encode());
+    }
+
+    /** Reports as the mirror of that topic. */
+    public void reportProblem(String topic, MirrorReport.Kind kind, String problem)
+            throws Exception {
+        long nowMs = System.currentTimeMillis();
+        var part = new MirrorReport.Part(kind, MirrorStatus.UNKNOWN, List.of(problem));
+        var report =
+                new MirrorReport(
+                        nowMs, nowMs, "elsewhere:9092", List.of(ids.get(topic)), List.of(part));
+        producer.send(
+                        new ProducerRecord<>(
+                                MirrorStatus.TOPIC,
+                                MirrorReport.key(ids.get(topic)),
+                                report.encode()))
+                .get();
     }
 
     public void report(String topic, byte[] value) throws Exception {

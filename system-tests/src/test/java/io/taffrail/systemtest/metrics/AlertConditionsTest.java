@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.systemtest.FreePorts;
 import io.taffrail.systemtest.FullMemory;
@@ -331,6 +332,7 @@ class AlertConditionsTest {
             mirror.create("slow", 1, Map.of());
             var gap =
                     new MirrorStatus.Problem(MirrorStatus.Problem.Kind.GAP, "Offsets are missing.");
+            mirror.reportProblem("slow", MirrorReport.Kind.GROUPS, "A group is not copied.");
             repeatUntilActive(
                     () ->
                             mirror.report(
@@ -339,7 +341,8 @@ class AlertConditionsTest {
                                     new MirrorStatus.Partition(9, 1, 0, 0, 0, gap)),
                     "MirrorStopped",
                     "MirrorBehind",
-                    "MirrorProblem");
+                    "MirrorProblem",
+                    "MirrorIncomplete");
         }
         cluster.admin().deleteTopics(List.of("unreported", "slow")).all().get();
     }

@@ -109,6 +109,12 @@ public record RulesLevels(short min, short max) {
     /** From this level on, the journal can have the only copy of a record, also after a kill. */
     public static final short WRITE_BEHIND = 9;
 
+    /**
+     * From this level on, only a promotion ends a mirror, which also copies credentials, queues and
+     * idempotency keys, and reports each.
+     */
+    public static final short STANDBYS = 9;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

@@ -1,6 +1,6 @@
 /**
- * The status that a mirror reports for each topic, and the lag that follows from it. Immutable
- * values, usable on any thread.
+ * What mirrors report, and the lag and the completeness that follow from it. Immutable values,
+ * usable on any thread.
  */
 @NullMarked
 package io.taffrail.kernel.mirror;

@@ -3,6 +3,7 @@ package io.taffrail.gateway.mirror;
 import io.taffrail.gateway.alerts.Alert;
 import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.mirror.MirroredTopic.PartitionProblem;
+import io.taffrail.kernel.mirror.MirrorCoverage;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem.Kind;
 import java.time.Instant;
@@ -10,9 +11,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Mirrors that have stopped, lag or report a problem, as alerts. One mirror copies many topics, so
@@ -31,7 +34,7 @@ final class MirrorAlerts {
     /**
      * @param topics in the order of their names
      */
-    static Observation of(Collection<MirroredTopic> topics) {
+    static Observation of(Collection<MirroredTopic> topics, MirrorCoverage coverage) {
         List<Alert> present = new ArrayList<>();
         List<MirroredTopic> stopped = topics.stream().filter(MirroredTopic::isStopped).toList();
         if (!stopped.isEmpty()) {
@@ -54,6 +57,14 @@ final class MirrorAlerts {
         if (!lagging.isEmpty()) {
             present.add(lagging(lagging));
         }
+        Set<String> unknown = new HashSet<>();
+        for (MirrorCoverage.Row row : coverage.rows()) {
+            if (row.hasOwnCause()) {
+                present.add(incomplete(row));
+            } else if (row.state() == MirrorCoverage.State.UNKNOWN) {
+                unknown.add(idOf(row));
+            }
+        }
         // A gateway that has just started cannot tell yet whether a mirror is only starting.
         boolean areAllReported = topics.stream().allMatch(topic -> topic.status() != null);
         boolean areLagsKnown =
@@ -63,7 +74,32 @@ final class MirrorAlerts {
                 alert ->
                         alert.type().equals(LAG)
                                 ? areLagsKnown
-                                : areAllReported || UNKNOWN.isMeasured().test(alert));
+                                : !unknown.contains(alert.id())
+                                        && (areAllReported || UNKNOWN.isMeasured().test(alert)));
+    }
+
+    private static String idOf(MirrorCoverage.Row row) {
+        return "mirror/" + row.kind().id();
+    }
+
+    private static Alert incomplete(MirrorCoverage.Row row) {
+        List<String> problems = row.problems();
+        String cause =
+                problems.isEmpty()
+                        ? "The copy is more than a minute behind."
+                        : problems.getFirst()
+                                + (problems.size() == 1
+                                        ? ""
+                                        : " There are %d more problems."
+                                                .formatted(problems.size() - 1));
+        return new Alert(
+                idOf(row),
+                "mirror_problem",
+                Alert.WARNING,
+                "",
+                "The mirror's copy of " + row.kind().text() + " is incomplete",
+                cause,
+                "Run taffrail mirror status to see what a failover would lack.");
     }
 
     private static Alert stopped(List<MirroredTopic> topics) {
@@ -78,7 +114,7 @@ final class MirrorAlerts {
                                 ? "It has never reported."
                                 : "It last reported at " + time(status.reportedMs()) + ".")
                         + " New records of the source are not copied.",
-                "Start taffrail mirror run. If the source is lost, run taffrail mirror promote --force.");
+                "Start taffrail mirror run. If the whole source is lost, promote all topics with taffrail mirror promote --force.");
     }
 
     private static Alert problem(Kind kind, List<MirroredTopic> topics) {

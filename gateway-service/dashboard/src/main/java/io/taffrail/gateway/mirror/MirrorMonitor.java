@@ -7,6 +7,7 @@ import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.mirror.MirrorCoverage;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Moment;
@@ -29,9 +30,12 @@ public final class MirrorMonitor {
      * The result of a round.
      *
      * @param topics by name; empty if their status cannot be read
+     * @param coverage how complete each kind of state is; without rows in that case
      */
-    public record Mirrors(Map<String, MirroredTopic> topics, Observation alerts) {
-        private static final Mirrors UNKNOWN = new Mirrors(Map.of(), MirrorAlerts.UNKNOWN);
+    public record Mirrors(
+            Map<String, MirroredTopic> topics, MirrorCoverage coverage, Observation alerts) {
+        private static final Mirrors UNKNOWN =
+                new Mirrors(Map.of(), MirrorCoverage.NONE, MirrorAlerts.UNKNOWN);
     }
 
     private final ClusterMetadata metadata;
@@ -82,7 +86,7 @@ public final class MirrorMonitor {
         boolean hasLog = !mirrored.isEmpty() && image.topic(MirrorStatus.TOPIC) != null;
         boolean isKnown = !image.clusterId().isEmpty() && (!hasLog || log.catchUp());
         Mirrors next = isKnown ? mirrors(clock.now()) : Mirrors.UNKNOWN;
-        series.publish(next.topics().values());
+        series.publish(next.topics().values(), next.coverage());
         last = next;
     }
 
@@ -121,6 +125,7 @@ public final class MirrorMonitor {
             }
         }
         unknownSince = stillUnknown;
-        return new Mirrors(topics, MirrorAlerts.of(topics.values()));
+        var coverage = MirrorCoverage.of(mirrored, log::of, log.reports(), now.wallMs());
+        return new Mirrors(topics, coverage, MirrorAlerts.of(topics.values(), coverage));
     }
 }

@@ -3,6 +3,7 @@ package io.taffrail.gateway.mirror;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.taffrail.gateway.lag.SeriesTable;
+import io.taffrail.kernel.mirror.MirrorCoverage;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
@@ -21,8 +22,17 @@ public final class MirrorSeries {
         this.topicsMax = topicsMax;
     }
 
-    void publish(Collection<MirroredTopic> topics) {
+    void publish(Collection<MirroredTopic> topics, MirrorCoverage coverage) {
         table.begin();
+        for (MirrorCoverage.Row row : coverage.rows()) {
+            if (row.state() != MirrorCoverage.State.UNKNOWN) {
+                table.gauge(
+                        "taffrail.mirror.incomplete",
+                        "Whether the mirror fails to copy this kind of state",
+                        Tags.of("kind", row.kind().id()),
+                        row.hasOwnCause() ? 1 : 0);
+            }
+        }
         if (topics.size() > topicsMax) {
             publish("all", topics);
         } else {

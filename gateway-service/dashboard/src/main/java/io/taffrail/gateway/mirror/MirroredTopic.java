@@ -1,5 +1,6 @@
 package io.taffrail.gateway.mirror;
 
+import io.taffrail.kernel.mirror.MirrorCoverage;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import java.util.List;
@@ -21,8 +22,6 @@ public record MirroredTopic(
         long unknownSinceMs,
         long nowMs) {
 
-    static final long LAG_MS_MAX = 60_000;
-
     /** A problem and the number of its partition. */
     public record PartitionProblem(int partition, Problem problem) {}
 
@@ -34,7 +33,7 @@ public record MirroredTopic(
 
     /** A first copy that takes long also counts, because it might never catch up. */
     public boolean isLagging() {
-        return lagMs().orElse(nowMs - unknownSinceMs) > LAG_MS_MAX;
+        return lagMs().orElse(nowMs - unknownSinceMs) > MirrorCoverage.LAG_MS_MAX;
     }
 
     public OptionalLong lagRecords() {

@@ -5,19 +5,23 @@ import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
+import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Partition;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The last status of each topic in {@link MirrorStatus#TOPIC}. Used by one thread at a time. */
+/**
+ * The last status of each topic, and the last report of each mirror. Used by one thread at a time.
+ */
 final class StatusLog {
 
     private static final TopicPartition PARTITION = new TopicPartition(MirrorStatus.TOPIC, 0);
@@ -25,6 +29,7 @@ final class StatusLog {
 
     private final PartitionReader reader;
     private final Map<UUID, MirrorStatus> statuses = new HashMap<>();
+    private final Map<UUID, MirrorReport> reports = new HashMap<>();
     private long position;
 
     StatusLog(PartitionReader reader) {
@@ -33,6 +38,10 @@ final class StatusLog {
 
     @Nullable MirrorStatus of(UUID topicId) {
         return statuses.get(topicId);
+    }
+
+    Collection<MirrorReport> reports() {
+        return reports.values();
     }
 
     /** Reads to the end, and returns whether that succeeded. Blocks. */
@@ -54,6 +63,7 @@ final class StatusLog {
         }
         if (read instanceof Read.OutOfRange) {
             statuses.clear();
+            reports.clear();
             position = 0;
         }
         return read instanceof Read.CaughtUp;
@@ -68,7 +78,20 @@ final class StatusLog {
         } else if (topicId != null && value != null) {
             statuses.put(topicId, decoded(value, record.timestamp()));
         }
+        UUID mirrorId = key == null ? null : MirrorReport.mirrorId(key);
+        if (mirrorId != null) {
+            reports.compute(mirrorId, (_, _) -> value == null ? null : report(value));
+        }
         return true;
+    }
+
+    /** Null if it is unreadable, which leaves the state of its kinds unknown. */
+    private static @Nullable MirrorReport report(ByteBuffer value) {
+        try {
+            return MirrorReport.decode(value);
+        } catch (UnreadableMetadata e) {
+            return null;
+        }
     }
 
     /** An unreadable status is shown as a problem, because an older one would look current. */
