@@ -63,7 +63,7 @@ final class FetchHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(FetchRequestData.class);
-        Reader reader = Reader.of(request, exchange.version());
+        Reader reader = Reader.of(request, exchange.version(), exchange.isFromNode());
         boolean isFollower =
                 reader.isReplica() && exchange.access().allowsOnCluster(Operation.CLUSTER_ACTION);
         if (isFollower) {

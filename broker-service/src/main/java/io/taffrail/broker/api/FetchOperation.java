@@ -83,7 +83,7 @@ final class FetchOperation {
         this.incremental = lookup.incremental();
         this.partitions = partitions;
         this.partitionRead = new PartitionRead(partitions, replicas);
-        this.reader = Reader.of(request, exchange.version());
+        this.reader = Reader.of(request, exchange.version(), exchange.isFromNode());
         this.throttle = throttle;
         this.clock = clock;
         this.deadlineNs =

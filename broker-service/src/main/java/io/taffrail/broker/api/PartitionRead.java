@@ -22,7 +22,9 @@ import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.SharedChannel;
+import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.wire.ErrorDetail;
+import io.taffrail.protocol.wire.JoinedRecords;
 import io.taffrail.protocol.wire.RegionRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -211,7 +213,12 @@ final class PartitionRead {
                 data.setAbortedTransactions(aborted(log.abortedIn(records, maxOffset)));
             }
             availableBytes = found instanceof LogSlice slice ? slice.availableBytes() : 0;
-            return with(data, found);
+            boolean mayEndEmpty = view.remote() != null || view.log().compacted().cleanOffset() > 0;
+            ByteBuffer marker =
+                    reader.needsClosingMarker() && mayEndEmpty && found instanceof LogSlice slice
+                            ? ClosingMarker.of(log, slice, maxOffset)
+                            : null;
+            return with(data, found, marker);
         } catch (NotLoadedException e) {
             // Without a high watermark, so that no reader takes it for the end. The download wakes
             // the fetch.
@@ -319,14 +326,28 @@ final class PartitionRead {
                         .setEndOffset(leaderEpochEnd.endOffset()));
     }
 
-    private static PartitionData with(PartitionData data, ReadResult result) throws IOException {
+    /**
+     * @param marker replaces the last batch, which is empty
+     */
+    private static PartitionData with(
+            PartitionData data, ReadResult result, @Nullable ByteBuffer marker) throws IOException {
         return switch (result) {
             case OutOfRange outside -> data.setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code());
             case LogSlice slice -> {
                 AppendFile file = slice.file();
-                yield file == null
-                        ? data
-                        : data.setRecords(records(file, slice.position(), slice.sizeInBytes()));
+                if (file == null) {
+                    yield data;
+                }
+                int sizeBytes = slice.sizeInBytes() - (marker == null ? 0 : BatchHeader.SIZE_BYTES);
+                BaseRecords stored =
+                        sizeBytes == 0
+                                ? MemoryRecords.EMPTY
+                                : records(file, slice.position(), sizeBytes);
+                yield data.setRecords(
+                        marker == null
+                                ? stored
+                                : new JoinedRecords(
+                                        List.of(stored, MemoryRecords.readableRecords(marker))));
             }
         };
     }

@@ -14,19 +14,25 @@ import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
  * @param nodeEpoch the epoch of the follower's registration, or -1
  * @param mayReadFollowers whether the client supports fetching from followers
  * @param rack the consumer's rack, or empty
+ * @param needsClosingMarker see {@link ClosingMarker}. A node does not, because a repair stores
+ *     what it reads
  */
 record Reader(
         int replicaId,
         long nodeEpoch,
         boolean isReadCommitted,
         boolean mayReadFollowers,
-        String rack) {
+        String rack,
+        boolean needsClosingMarker) {
 
     private static final byte READ_COMMITTED = 1;
     private static final int REPLICA_STATE_FROM = 15;
     private static final int FOLLOWER_READS_FROM = 11;
 
-    static Reader of(FetchRequestData request, short version) {
+    /** Some clients with earlier versions return markers to the application as records. */
+    private static final int CLOSING_MARKER_FROM = 11;
+
+    static Reader of(FetchRequestData request, short version, boolean isFromNode) {
         boolean hasState = version >= REPLICA_STATE_FROM;
         int replicaId = hasState ? request.replicaState().replicaId() : request.replicaId();
         boolean mayReadFollowers = replicaId < 0 && version >= FOLLOWER_READS_FROM;
@@ -35,7 +41,8 @@ record Reader(
                 hasState ? request.replicaState().replicaEpoch() : -1,
                 request.isolationLevel() == READ_COMMITTED,
                 mayReadFollowers,
-                mayReadFollowers ? request.rackId() : "");
+                mayReadFollowers ? request.rackId() : "",
+                replicaId < 0 && !isFromNode && version >= CLOSING_MARKER_FROM);
     }
 
     boolean isReplica() {

@@ -319,7 +319,7 @@ final class LeaderAppends {
         for (int i = 0; i < results.length; i++) {
             if (results[i] instanceof Appended done) {
                 appended++;
-                records += done.isDuplicate() ? 0 : done.lastOffset() - done.firstOffset() + 1;
+                records += done.newRecords();
                 bytes += done.isDuplicate() ? 0 : sizes[i];
             } else if (isUnconfirmed(results[i]) || hasUnknownSchema(appends.get(i), results[i])) {
                 held++;

@@ -75,7 +75,7 @@ public final class TopicTraffic {
         }
     }
 
-    /** Records that producers appended. */
+    /** Records that producers, mirrors and restores appended. */
     public long recordsIn() {
         return recordsIn.sum();
     }

@@ -16,6 +16,7 @@ import io.taffrail.protocol.records.GapBatch;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.UpOptions;
 import io.taffrail.systemtest.Node;
+import io.taffrail.systemtest.NodePackages;
 import io.taffrail.systemtest.Program;
 import io.taffrail.systemtest.ScriptedMirror;
 import io.taffrail.systemtest.SecuredNode;
@@ -46,6 +47,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -144,6 +146,20 @@ class MirroredTopicTest {
                                         "%o ")
                                 .output())
                 .isEqualTo("1000 1005 ");
+    }
+
+    @Test
+    void kafkaJsAndLibrdkafkaCommitItsEnd() throws Exception {
+        NodePackages.install();
+        String script = NodePackages.DIRECTORY.resolve("drain.js").toString();
+        assertThat(Program.run("node", script, node.bootstrapServers(), "orders").output())
+                .contains("1000 1005");
+
+        Program.run("kcat", "-b", node.bootstrapServers(), "-o", "beginning", "-e", "-G", "kcat", "orders");
+        assertThat(admin.listConsumerGroupOffsets("kcat").partitionsToOffsetAndMetadata().get())
+                .extractingByKey(new TopicPartition("orders", 0))
+                .extracting(OffsetAndMetadata::offset)
+                .isEqualTo(1_007L);
     }
 
     @Test

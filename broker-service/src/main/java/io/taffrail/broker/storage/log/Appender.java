@@ -147,7 +147,7 @@ final class Appender {
                     switch (request.origin()) {
                         case RESTORE -> restore(request.batches(), leaderEpoch, nowMs);
                         // No transaction has records here, and its coordinator must not wait.
-                        case MARKER, NEXT_EPOCH_MARKER -> atEnd();
+                        case MARKER, NEXT_EPOCH_MARKER -> atEnd(0);
                         case CLIENT, NEXT_EPOCH_CLIENT, CONFIRMED_CLIENT, COORDINATOR -> readOnly();
                     };
         }
@@ -170,6 +170,7 @@ final class Appender {
             throws IOException {
         int first = batches.position();
         long expectedOffset = state.endOffset();
+        long newRecords = 0;
         for (int at = first; at < batches.limit(); at += header.sizeInBytes()) {
             if (!header.wrapIfComplete(batches, at)
                     || header.hasProducerId()
@@ -188,6 +189,8 @@ final class Appender {
             }
             if (header.lastOffset() < state.endOffset()) {
                 first = at + header.sizeInBytes();
+            } else {
+                newRecords += header.recordCount();
             }
             expectedOffset = Math.max(expectedOffset, header.nextOffset());
             header.partitionLeaderEpoch(leaderEpoch);
@@ -197,17 +200,18 @@ final class Appender {
                         batches.slice(first, batches.limit() - first),
                         FreeSpace.Writer.PRODUCER,
                         nowMs);
-        return result instanceof Rejected ? result : atEnd();
+        return result instanceof Rejected ? result : atEnd(newRecords);
     }
 
     /** Reports the log end offset, and is acknowledged once the whole log is replicated. */
-    private Appended atEnd() {
+    private Appended atEnd(long newRecords) {
         return new Appended(
                 state.endOffset(),
                 state.endOffset() - 1,
                 BatchHeader.NO_TIMESTAMP,
                 state.logStartOffset(),
-                false);
+                false,
+                newRecords);
     }
 
     private @Nullable AppendResult checkProducer(AppendRequest request) throws IOException {

@@ -14,16 +14,34 @@ public sealed interface AppendResult {
      * @param logAppendTimeMs the timestamp assigned to the records, or -1 if they keep their own
      * @param isDuplicate whether the batch was appended earlier; the offsets are then the original
      *     ones
+     * @param newRecords how many records the request added to the log
      */
     record Appended(
             long firstOffset,
             long lastOffset,
             long logAppendTimeMs,
             long logStartOffset,
-            boolean isDuplicate)
+            boolean isDuplicate,
+            long newRecords)
             implements AppendResult {
 
         public static final long UNKNOWN_OFFSET = -1;
+
+        /** For a batch with a record at each offset. */
+        public Appended(
+                long firstOffset,
+                long lastOffset,
+                long logAppendTimeMs,
+                long logStartOffset,
+                boolean isDuplicate) {
+            this(
+                    firstOffset,
+                    lastOffset,
+                    logAppendTimeMs,
+                    logStartOffset,
+                    isDuplicate,
+                    isDuplicate ? 0 : lastOffset - firstOffset + 1);
+        }
     }
 
     /** The event after which a rejected append may still succeed. */

@@ -20,6 +20,7 @@ public final class BatchWriter {
 
     private ByteBuffer buffer = ByteBuffer.allocate(1024).position(BatchHeader.SIZE_BYTES);
     private int recordCount;
+    private int skippedOffsets;
     private long baseTimestamp;
     private long maxTimestamp;
     private long producerId;
@@ -40,6 +41,7 @@ public final class BatchWriter {
     public BatchWriter reset() {
         buffer.clear().position(BatchHeader.SIZE_BYTES);
         recordCount = 0;
+        skippedOffsets = 0;
         producerId = BatchHeader.NO_PRODUCER_ID;
         producerEpoch = BatchHeader.NO_PRODUCER_EPOCH;
         baseSequence = BatchHeader.NO_SEQUENCE;
@@ -64,6 +66,12 @@ public final class BatchWriter {
     /** Marks the batch as a control batch, which applications do not see. */
     public BatchWriter control() {
         attributes |= 0x20;
+        return this;
+    }
+
+    /** Leaves that many offsets of the batch without a record, before the first. */
+    BatchWriter skipping(int offsets) {
+        skippedOffsets = offsets;
         return this;
     }
 
@@ -112,7 +120,7 @@ public final class BatchWriter {
         long bodyBytes =
                 sizeWithoutHeaders(
                         timestampDelta,
-                        recordCount,
+                        skippedOffsets + recordCount,
                         key == null ? -1 : key.remaining(),
                         value == null ? -1 : value.remaining(),
                         headers.size());
@@ -130,7 +138,7 @@ public final class BatchWriter {
         Varint.put(buffer, bodyBytes);
         buffer.put((byte) 0);
         Varint.put(buffer, timestampDelta);
-        Varint.put(buffer, recordCount);
+        Varint.put(buffer, skippedOffsets + recordCount);
         putBytes(key);
         putBytes(value);
         Varint.put(buffer, names.length);
@@ -149,7 +157,7 @@ public final class BatchWriter {
      */
     public ByteBuffer build() {
         ByteBuffer batch = compression == Compression.NONE ? copy() : compressed();
-        int last = recordCount - 1;
+        int last = skippedOffsets + recordCount - 1;
         batch.putLong(0, 0L);
         batch.putInt(BatchHeader.LENGTH_AT, batch.limit() - BatchHeader.PREFIX_BYTES);
         batch.putInt(BatchHeader.LEADER_EPOCH_AT, -1);

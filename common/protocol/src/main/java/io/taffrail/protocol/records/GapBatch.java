@@ -5,8 +5,7 @@ import java.nio.ByteBuffer;
 /**
  * A batch without records that covers the offsets from which compaction removed all records. Every
  * offset of a log thus belongs to exactly one batch, and a missing offset always indicates
- * corruption. Kafka's compaction also leaves empty batches, so clients continue after the last
- * offset.
+ * corruption. Kafka's compaction also leaves empty batches, so clients accept them.
  */
 public final class GapBatch {
 
@@ -48,6 +47,26 @@ public final class GapBatch {
         return ExpiryMark.putIf(
                 ExpiryMark.isOn(gap),
                 of(firstOffset, gap.lastOffset(), gap.partitionLeaderEpoch(), gap.maxTimestamp()));
+    }
+
+    /**
+     * The empty batch as a commit marker at its last offset, without a producer. It has a delete
+     * horizon, like a marker that compaction has rewritten, so it still counts as compacted.
+     */
+    public static ByteBuffer asMarker(BatchHeader empty) {
+        ByteBuffer batch =
+                new TransactionMarker(true, 0)
+                        .batch(
+                                BatchHeader.NO_PRODUCER_ID,
+                                BatchHeader.NO_PRODUCER_EPOCH,
+                                empty.maxTimestamp(),
+                                empty.lastOffsetDelta());
+        var header = new BatchHeader().wrap(batch, 0);
+        header.baseOffset(empty.baseOffset());
+        header.partitionLeaderEpoch(empty.partitionLeaderEpoch());
+        header.attributes(header.attributes() | BatchHeader.DELETE_HORIZON_FLAG);
+        header.updateCrc();
+        return batch;
     }
 
     private static ByteBuffer finished(ByteBuffer batch, long newestMs) {

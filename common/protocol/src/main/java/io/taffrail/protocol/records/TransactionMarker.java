@@ -26,15 +26,20 @@ public record TransactionMarker(boolean isCommit, int coordinatorEpoch) {
 
     /** The batch that a leader appends. */
     public ByteBuffer batch(long producerId, short producerEpoch, long nowMs) {
+        return batch(producerId, producerEpoch, nowMs, 0);
+    }
+
+    ByteBuffer batch(long producerId, short producerEpoch, long timestampMs, int offsetDelta) {
         var writer =
                 new BatchWriter(Compression.NONE, BATCH_BYTES_MAX)
                         .producer(producerId, producerEpoch, BatchHeader.NO_SEQUENCE)
                         .transactional()
-                        .control();
+                        .control()
+                        .skipping(offsetDelta);
         ByteBuffer key =
                 ByteBuffer.allocate(4).putShort(VERSION).putShort(isCommit ? COMMIT : ABORT).flip();
         ByteBuffer value = ByteBuffer.allocate(6).putShort(VERSION).putInt(coordinatorEpoch).flip();
-        writer.append(nowMs, key, value, List.of());
+        writer.append(timestampMs, key, value, List.of());
         return writer.build();
     }
 
