@@ -211,8 +211,14 @@ const RECORD_CHECKS =
           await page.getByRole("button", { name: "Dead letters" }).click();
           await dialog.getByText("Waiting: 3 dead letters.").waitFor();
           await dialog.getByText("<b>invalid</b>").first().waitFor();
+          await dialog
+            .locator("dd")
+            .filter({ hasText: /^"?c"?$/ })
+            .waitFor();
           await dialog.getByRole("button", { name: "Resend 0@1" }).click();
           await dialog.getByText("Waiting: 2 dead letters.").waitFor();
+          const [listed] = (await api("GET", `/topics/${name}/queues`)).queues;
+          check(listed.dead_letters_waiting === 2, JSON.stringify(listed));
           const again = await api("POST", `${queue}/receive?wait=20s`);
           check(again.records.map((each) => each.offset).join() === "1", JSON.stringify(again));
         },

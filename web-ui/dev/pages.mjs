@@ -112,6 +112,7 @@ export const PAGES = {
     path: "/groups/exporter-billing",
     act: (page) => page.getByRole("button", { name: "Reset offsets" }).click(),
   },
+  mirror: { path: "/mirror" },
   transactions: { path: "/transactions" },
   "transaction-abort": {
     path: "/transactions",

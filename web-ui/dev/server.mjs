@@ -57,6 +57,7 @@ const own = {
               ? views.topicDetail(name)
               : views.topics(query),
   groups: (query, name) => (name ? views.groupView(name) : views.groups(query)),
+  mirror: (query) => views.mirror(query),
   transactions: () => views.transactions(),
   connectors: (_query, _cluster, leaf) => (leaf === "plugins" ? plugins() : connectors()),
   events: (query) => views.events(query),

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { asCurl } from "../src/api/admin";
 import { type Queue, redrive } from "../src/api/queues";
+import { upTo } from "../src/pages/queues/countColumns";
 import { redriveSummary, stateOf } from "../src/pages/queues/queueState";
 
 const empty: Queue = {
@@ -35,6 +36,10 @@ test("a queue warns while it has a problem, or has discarded records and would d
     { ...empty, discarded: 1, has_dead_letter_topic: true },
   ];
   expect(queues.map((each) => stateOf(each).words)).toEqual(["problem", "discards", "empty"]);
+});
+
+test("a count that can include transaction markers is shown as an upper limit", () => {
+  expect([4, 0, null].map(upTo)).toEqual(["up to 4", "0", "–"]);
 });
 
 test("a group name stays one path segment", () => {

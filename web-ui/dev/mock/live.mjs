@@ -13,6 +13,7 @@ const reads = {
   topic: (params) => views.topicDetail(params.name),
   groups: (params) => views.groups(params),
   group: (params) => views.groupView(params.name),
+  mirror: (params) => views.mirror(params),
   transactions: () => views.transactions(),
   events: (params) => views.events(params),
   series: (params) => views.series(params),

@@ -239,6 +239,36 @@ export const groupView = (name) =>
     : null;
 
 /** A long-running batch job, and a hanging transaction. */
+export function mirror(query) {
+  const reportedMs = nowMs() - 1_000;
+  const lag = { reportedMs, lagRecords: "12", lagSeconds: 0.4, state: "running" };
+  const all = topicNames()
+    .filter((name) => name.startsWith("shipping."))
+    .map((name) => ({
+      name,
+      partitions: topic(name).partitions,
+      mirror: { ...lag, source: "primary" },
+      problem: null,
+    }));
+  const found = all.filter(({ name }) => name.includes(query.q ?? ""));
+  const offset = Number(query.offset ?? 0);
+  return {
+    sources: [
+      { ...lag, clusterId: "primary", topics: all.length, promotedTopics: 0, lagRecords: String(12 * all.length) },
+    ],
+    addresses: ["primary.example.com:9092"],
+    contents: ["records", "group offsets", "queues", "schemas", "access control"].map((name) => ({
+      name,
+      state: "current",
+      copiedUpToMs: reportedMs,
+      problems: [],
+    })),
+    problems: [],
+    total: found.length,
+    items: found.slice(offset, offset + Number(query.limit ?? 100)),
+  };
+}
+
 export function transactions() {
   const held = (topic, partition, startOffset, records) => ({ topic, partition, startOffset, records });
   const items = [

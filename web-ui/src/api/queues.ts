@@ -20,6 +20,8 @@ export interface Queue extends QueueCounts {
   group: string;
   paused: boolean;
   has_dead_letter_topic: boolean;
+  /** Only in the list. An upper limit of the dead letters that have not been redriven. */
+  dead_letters_waiting?: number | null;
   problem: string | null;
 }
 

@@ -24,6 +24,7 @@ export type ProblemPage =
   | "group"
   | "groups"
   | "queues"
+  | "mirror"
   | "topology"
   | "events"
   | "connectors";
@@ -70,6 +71,7 @@ export interface WorstLag {
   seconds: Maybe<number>;
   /** The group's member count. Omitted by older gateways. */
   members?: number;
+  mirrored?: boolean;
 }
 
 /** Broker throughput; unknown until a broker reports it. */
@@ -204,6 +206,38 @@ export interface Mirror extends MirrorLag {
   reportedMs: Maybe<number>;
 }
 
+/** A cluster from which topics are or were mirrored. */
+export interface MirrorSource extends MirrorLag {
+  clusterId: string;
+  topics: number;
+  promotedTopics: number;
+  state: Mirror["state"] | "promoted";
+  reportedMs: Maybe<number>;
+}
+
+export interface MirrorTopic {
+  name: string;
+  partitions: number;
+  mirror: Mirror;
+  problem: Maybe<string>;
+}
+
+/** How complete the copy of one kind of state is. */
+export interface MirrorContent {
+  name: string;
+  state: "problem" | "behind" | "unknown" | "not_copied" | "current";
+  copiedUpToMs: Maybe<number>;
+  problems: string[];
+}
+
+export interface MirrorPage extends Paged<MirrorTopic> {
+  sources: MirrorSource[];
+  /** The bootstrap servers that the mirrors have reported. */
+  addresses: string[];
+  contents: MirrorContent[];
+  problems: HealthProblem[];
+}
+
 export interface Paged<T> {
   total: number;
   items: T[];
@@ -258,6 +292,8 @@ export interface GroupRow {
   lagRecords: Maybe<string>;
   lagSeconds: Maybe<number>;
   topics: string[];
+  /** Whether a mirror maintains offsets of the group. */
+  mirrored?: boolean;
 }
 
 export interface GroupMember {
@@ -299,6 +335,8 @@ export interface GroupDetail {
   complete?: boolean;
   /** Whether `partitions` omits topics that the user may not describe. */
   hasHiddenTopics?: boolean;
+  /** The topics in which a mirror maintains the group's offsets. */
+  mirroredTopics?: string[];
 }
 
 /** A partition of an open transaction. */

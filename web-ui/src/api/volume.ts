@@ -8,7 +8,7 @@ export interface Volume {
   unknown: number[];
   /** False if the counts are offsets, which include transaction markers and removed records. */
   exact?: boolean;
-  /** True if some records are only in object storage, and are counted in blocks. */
+  /** True if some records are only in object storage, so that their times are estimated. */
   estimated?: boolean;
 }
 
@@ -35,6 +35,10 @@ export interface RecordCount {
   /** False for an upper limit. */
   exact: boolean;
 }
+
+/** An upper limit of the count, for which the gateway reads no records. */
+export const readOffsetCount = (topic: string, signal: AbortSignal): Promise<RecordCount> =>
+  getJson(`/ui/v1/topics/${encodeURIComponent(topic)}/count?exact=false`, signal);
 
 export const readRecordCount = (topic: string, signal: AbortSignal): Promise<RecordCount> =>
   getJson(`/ui/v1/topics/${encodeURIComponent(topic)}/count`, signal);

@@ -18,6 +18,7 @@ type ToPath = Extract<
   | "/sql"
   | "/topology"
   | "/reassign"
+  | "/mirror"
   | "/settings"
   | "/security"
 >;
@@ -122,6 +123,7 @@ export const SECTIONS: { name: string; entries: Entry[] }[] = [
         icon: "M4 4h16v6H4zM4 14h16v6H4zM8 7h.010M8 17h.010M12 7h5M12 17h5",
       },
       { to: "/reassign", name: "Reassign", key: "r", needs: "ALTER", icon: "M4 8h13l-4-4M20 16H7l4 4" },
+      { to: "/mirror", name: "Mirror", key: "i", needs: "DESCRIBE", icon: "M12 3v18M9 7 3 17h6ZM15 7l6 10h-6Z" },
       {
         to: "/settings",
         name: "Settings",

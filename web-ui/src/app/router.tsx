@@ -195,6 +195,13 @@ const transactions = createRoute({
   component: lazyRouteComponent(() => import("../pages/transactions/Transactions"), "Transactions"),
 });
 
+const mirror = createRoute({
+  getParentRoute: () => root,
+  path: "/mirror",
+  validateSearch: (search: Record<string, unknown>) => chosen({ q: text(search.q) }),
+  component: lazyRouteComponent(() => import("../pages/mirror/Mirror"), "Mirror"),
+});
+
 const connectors = createRoute({
   getParentRoute: () => root,
   path: "/connectors",
@@ -329,6 +336,7 @@ export const router = createRouter({
     schemas,
     subject,
     transactions,
+    mirror,
     connectors,
     webhooks,
     brokers,

@@ -16,6 +16,8 @@ export interface Column<Row> {
   /** On a phone, the columns with this track come first, so that they are visible without scrolling. */
   narrowWidth?: string;
   sortable?: boolean;
+  /** Long content continues on more lines. Only for a table without a `height`, whose rows can grow. */
+  wraps?: boolean;
 }
 
 export interface Sort {
@@ -184,7 +186,7 @@ function DrawnRow<Row>({ row, index, columns, height, isMarked, onPress }: BodyR
       role="row"
       aria-rowindex={index + 2}
       className={`${styles.row} ${onPress !== undefined ? styles.pressable : ""} ${isMarked ? styles.marked : ""}`}
-      style={{ height }}
+      style={columns.some((column) => column.wraps) ? { minHeight: height } : { height }}
       tabIndex={onPress === undefined ? undefined : 0}
       onClick={isPressable ? () => onPress(row) : undefined}
       onKeyDown={
@@ -192,7 +194,11 @@ function DrawnRow<Row>({ row, index, columns, height, isMarked, onPress }: BodyR
       }
     >
       {columns.map((column) => (
-        <div key={column.key} role="cell" className={column.numeric === true ? styles.numeric : styles.cell}>
+        <div
+          key={column.key}
+          role="cell"
+          className={`${column.numeric === true ? styles.numeric : styles.cell} ${column.wraps === true ? styles.wraps : ""}`}
+        >
           {row === undefined ? <span className={styles.waiting} /> : column.cell(row, index)}
         </div>
       ))}

@@ -14,6 +14,7 @@ export type Channel =
   | "topic"
   | "groups"
   | "group"
+  | "mirror"
   | "transactions"
   | "events"
   | "series";

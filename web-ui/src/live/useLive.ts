@@ -46,7 +46,7 @@ export interface Live<T> {
 }
 
 /** A list that is filtered or paged keeps its rows until the new ones arrive. A single resource does not. */
-const KEEPS_EARLIER: readonly Channel[] = ["topics", "groups", "broker", "series", "events"];
+const KEEPS_EARLIER: readonly Channel[] = ["topics", "groups", "broker", "mirror", "series", "events"];
 
 /**
  * Current cluster data, from the live connection if there is one, and otherwise by polling. The previous data stays

@@ -4,7 +4,7 @@ import type { Paged, Problem } from "../api/types";
 import { keyOf, type Params } from "./feeds";
 import { useLive } from "./useLive";
 
-const PAGE_ROWS = 100;
+export const PAGE_ROWS = 100;
 
 export interface PagedRows<T> {
   total: number | undefined;
@@ -18,7 +18,7 @@ export interface PagedRows<T> {
  * A list of any length that subscribes only to the visible pages. Earlier pages stay in the cache, so scrolling back
  * shows them immediately.
  */
-export function usePagedRows<T>(channel: "topics" | "groups" | "broker", params: Params): PagedRows<T> {
+export function usePagedRows<T>(channel: "topics" | "groups" | "broker" | "mirror", params: Params): PagedRows<T> {
   const cache = useQueryClient();
   const [range, setRange] = useState({ first: 0, last: 0 });
   const asked = JSON.stringify(params);

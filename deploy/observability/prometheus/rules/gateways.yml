@@ -11,7 +11,7 @@ groups:
           description: "This is the age of the oldest record that the group has not consumed. Its members are too slow, stopped, or stuck on a record."
 
       - alert: TaffrailGroupWithoutMembers
-        expr: (sum by (cluster, namespace, release, group) (taffrail_group_lag_records) > 0) and on (cluster, namespace, release, group) (sum by (cluster, namespace, release, group) (taffrail_group_members) < 1)
+        expr: (sum by (cluster, namespace, release, group) (taffrail_group_lag_records unless on (cluster, namespace, release, topic) taffrail_mirror_stopped) > 0) and on (cluster, namespace, release, group) (sum by (cluster, namespace, release, group) (taffrail_group_members) < 1)
         for: 15m
         labels: {severity: warning}
         annotations:

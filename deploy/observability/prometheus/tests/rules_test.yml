@@ -267,6 +267,12 @@ tests:
         values: "7x35"
       - series: 'taffrail_group_members{group="quick"}'
         values: "2x35"
+      - series: 'taffrail_group_lag_records{group="elsewhere", topic="mirrored", partition="0"}'
+        values: "7x35"
+      - series: 'taffrail_group_members{group="elsewhere"}'
+        values: "0x35"
+      - series: 'taffrail_mirror_stopped{topic="mirrored"}'
+        values: "0x35"
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 20m

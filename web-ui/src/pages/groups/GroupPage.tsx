@@ -18,7 +18,7 @@ import { ProblemList } from "../overview/ProblemList";
 import { MEASURED_GROUPS_MAX } from "./GroupsNotMeasured";
 import { GroupMembers, GroupPositions } from "./GroupTables";
 import styles from "./Groups.module.css";
-import { groupSignal, groupStateWords } from "./groupState";
+import { groupSignal, groupStateWords, isMirrored } from "./groupState";
 import { ResetOffsets } from "./ResetOffsets";
 import { SkipRecord } from "./SkipRecord";
 import { trend } from "./trend";
@@ -41,6 +41,8 @@ export function longestLag({ partitions, complete }: Pick<GroupDetail, "partitio
 
 /** For a group without a reported problem. */
 function standingWords(group: GroupDetail): string {
+  if (isMirrored(group))
+    return "The mirror copies this group's offsets from the source. Run its consumers and change its offsets there, until the promotion.";
   if (group.hasHiddenTopics === true)
     return "The group also reads topics that you may not describe, so its lag is unknown.";
   if (group.complete === false) return "The lag is unknown, because a partition is unavailable.";
@@ -84,15 +86,17 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
           </span>
         }
         actions={
-          <>
-            <Button onClick={() => setDialog("reset")}>Reset offsets</Button>
-            <Button look="danger" onClick={() => setDialog("delete")}>
-              Delete
-            </Button>
-          </>
+          !isMirrored(about) && (
+            <>
+              <Button onClick={() => setDialog("reset")}>Reset offsets</Button>
+              <Button look="danger" onClick={() => setDialog("delete")}>
+                Delete
+              </Button>
+            </>
+          )
         }
       >
-        <span>{groupStateWords(about.state)}</span>
+        {isMirrored(about) ? <Tag>mirrored</Tag> : <span>{groupStateWords(about.state)}</span>}
         <Tag>{about.protocol.toLowerCase()}</Tag>
         {about.assignor != null && about.assignor !== "" && <span>assignor {about.assignor}</span>}
         {about.coordinator != null && <span>coordinator: gateway {about.coordinator}</span>}
@@ -123,7 +127,7 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
               : plural(String(totalLag(about)), "record")}
           </Fact>
           <Fact name="Trend" title="in the last 5 minutes">
-            {trend(values("lag_records"), series.data?.stepMs ?? 1000)}
+            {stuck === undefined ? trend(values("lag_records"), series.data?.stepMs ?? 1000) : "stuck"}
           </Fact>
           <Fact name="Consume rate" title="records per second, based on the offsets committed in the last 30 seconds">
             {about.readPerS == null ? "not measured" : perSecond(about.readPerS)}

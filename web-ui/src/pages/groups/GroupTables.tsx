@@ -9,6 +9,7 @@ import { type Column, type Sort, Table } from "../../design/Table";
 import { compareLong, grouped, plural } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import { sinceWords } from "../overview/ProblemList";
+import { isMirrored } from "./groupState";
 
 const VIRTUAL_FROM = 40;
 const TICK_MS = 60_000;
@@ -38,8 +39,8 @@ function Reader({
   if (member == null) return <span className="soft">none</span>;
   return (
     <span title={member}>
-      {stuckSinceMs != null && <Tag tone="warn">no commit since {sinceWords(stuckSinceMs, nowMs)}</Tag>}{" "}
-      {group.members[member]?.clientId ?? member}
+      {group.members[member]?.clientId ?? member}{" "}
+      {stuckSinceMs != null && <Tag tone="warn">no commit since {sinceWords(stuckSinceMs, nowMs)}</Tag>}
     </span>
   );
 }
@@ -110,7 +111,7 @@ export function GroupPositions({
     {
       key: "member",
       title: "Consumer",
-      width: "minmax(120px, 1fr)",
+      width: "minmax(200px, 2.6fr)",
       cell: (row) => <Reader row={row} group={group} nowMs={nowMs} />,
     },
     {
@@ -119,26 +120,29 @@ export function GroupPositions({
       width: "128px",
       narrowWidth: "112px",
       numeric: true,
-      cell: (row) => (
-        <>
-          {row.committed != null && BigInt(row.records ?? 0) > 0n && (
+      cell: (row) =>
+        group.mirroredTopics?.includes(row.topic) === true ? (
+          <Tag>mirrored</Tag>
+        ) : (
+          <>
+            {row.committed != null && BigInt(row.records ?? 0) > 0n && (
+              <Button
+                look="quiet"
+                onClick={() => onAction("skip", row)}
+                aria-label={`Skip a record of ${row.topic}-${row.partition}`}
+              >
+                Skip
+              </Button>
+            )}
             <Button
               look="quiet"
-              onClick={() => onAction("skip", row)}
-              aria-label={`Skip a record of ${row.topic}-${row.partition}`}
+              onClick={() => onAction("reset", row)}
+              aria-label={`Reset ${row.topic}-${row.partition}`}
             >
-              Skip
+              Reset
             </Button>
-          )}
-          <Button
-            look="quiet"
-            onClick={() => onAction("reset", row)}
-            aria-label={`Reset ${row.topic}-${row.partition}`}
-          >
-            Reset
-          </Button>
-        </>
-      ),
+          </>
+        ),
     },
   ];
   return (
@@ -222,7 +226,13 @@ export function GroupMembers({ group }: { group: GroupDetail }) {
         columns={MEMBER_COLUMNS}
         count={members.length}
         rowAt={(index) => members[index]}
-        empty={<Empty title="No active consumers">Committed offsets are retained and can be reset.</Empty>}
+        empty={
+          <Empty title="No active consumers">
+            {isMirrored(group)
+              ? "The source's members are not shown."
+              : "Committed offsets are retained and can be reset."}
+          </Empty>
+        }
       />
     </Panel>
   );

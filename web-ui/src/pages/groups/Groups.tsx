@@ -31,7 +31,12 @@ const COLUMNS: Column<GroupRow>[] = [
     key: "state",
     title: "State",
     width: "130px",
-    cell: (group) => <Status signal={groupSignal(group.state)}>{groupStateWords(group.state)}</Status>,
+    cell: (group) =>
+      group.mirrored === true ? (
+        <Tag>mirrored</Tag>
+      ) : (
+        <Status signal={groupSignal(group.state)}>{groupStateWords(group.state)}</Status>
+      ),
   },
   {
     key: "members",

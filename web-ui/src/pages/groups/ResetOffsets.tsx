@@ -170,6 +170,7 @@ function Preview({ plan }: { plan: OffsetReset }) {
         <span>
           New lag: <b>{plural(plan.total_lag_after, "record")}</b>
         </span>
+        <span className={styles.clamped}>{plan.data.find((each) => !each.is_clamped && each.note)?.note}</span>
         {plan.data.some((each) => each.is_clamped) && (
           <span className={styles.clamped}>highlighted offsets were adjusted to the available range</span>
         )}

@@ -1,3 +1,4 @@
+import type { GroupDetail } from "../../api/types";
 import type { Signal } from "../../design/Status";
 
 // Kafka's group states in both protocols, regardless of spelling.
@@ -12,6 +13,9 @@ const STATES: Record<string, { signal: Signal; words: string }> = {
 };
 
 const find = (state: string) => STATES[state.toLowerCase().replaceAll(/[^a-z]/g, "")];
+
+export const isMirrored = (group: Pick<GroupDetail, "mirroredTopics">): boolean =>
+  (group.mirroredTopics ?? []).length > 0;
 
 export function groupSignal(state: string): Signal {
   return find(state)?.signal ?? "off";

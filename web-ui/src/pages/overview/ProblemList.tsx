@@ -58,6 +58,7 @@ function PageLink({ problem: { page, name } }: { problem: HealthProblem }) {
         Topic {about}
       </Link>
     );
+  if (page === "mirror") return <Link to="/mirror">Mirror</Link>;
   if (page === "connectors") return <Link to="/connectors">Connectors</Link>;
   if (page === "queues")
     return about.startsWith("webhook:") ? <Link to="/webhooks">Webhooks</Link> : <Link to="/queues">Queues</Link>;

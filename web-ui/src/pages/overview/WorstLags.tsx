@@ -29,7 +29,7 @@ export function WorstLags({ lags, hasOffline }: { lags: WorstLag[]; hasOffline: 
           <span>{seconds(lag.seconds)}</span>
           <small>
             {lag.topic}-{lag.partition}
-            {lag.members === 0 && ", no consumers"}
+            {lag.mirrored === true ? ", mirrored" : lag.members === 0 && ", no consumers"}
           </small>
           <small>{plural(lag.records, "record")}</small>
         </li>

@@ -19,7 +19,7 @@ import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { grouped } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
-import { COUNT_COLUMNS } from "./countColumns";
+import { COUNT_COLUMNS, DEAD_LETTERED } from "./countColumns";
 import { DeadLetterList } from "./DeadLetterList";
 import { isDiscarding, redriveSummary } from "./queueState";
 
@@ -38,6 +38,7 @@ const COLUMNS: Column<QueuePartition>[] = [
     key: "problem",
     title: "Problem",
     width: "minmax(200px, 1fr)",
+    wraps: true,
     cell: ({ problem }) =>
       problem !== null && (
         <span title={problem}>
@@ -46,6 +47,7 @@ const COLUMNS: Column<QueuePartition>[] = [
       ),
   },
   ...COUNT_COLUMNS,
+  DEAD_LETTERED,
 ];
 
 /** The partitions and dead letters of one queue, and its actions. */

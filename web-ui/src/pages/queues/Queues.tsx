@@ -8,7 +8,7 @@ import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
-import { COUNT_COLUMNS } from "./countColumns";
+import { COUNT_COLUMNS, upTo } from "./countColumns";
 import { CreateQueue } from "./CreateQueue";
 import { QueuePanel, REFRESH_MS } from "./QueuePanel";
 import styles from "./Queues.module.css";
@@ -33,6 +33,16 @@ const COLUMNS: Column<Queue>[] = [
     cell: (row) => <Status signal={stateOf(row).signal}>{stateOf(row).words}</Status>,
   },
   ...COUNT_COLUMNS,
+  {
+    key: "letters",
+    title: "Dead letters",
+    hint: "dead letters that have not been resent; open them for the exact number",
+    width: "104px",
+    narrowWidth: "76px",
+    numeric: true,
+    wraps: true,
+    cell: (row) => upTo(row.dead_letters_waiting),
+  },
 ];
 
 /** A topic name has no slash. */

@@ -12,18 +12,24 @@ const count = (key: keyof QueueCounts, title: string, hint: string): Column<Queu
   cell: (row) => grouped(row[key]),
 });
 
+/** For a count that can include other entries than the records that it stands for. */
+export const upTo = (limit: number | null | undefined): string =>
+  limit == null || limit === 0 ? grouped(limit) : `up to ${grouped(limit)}`;
+
+const limit = (key: keyof QueueCounts, title: string, hint: string): Column<QueueCounts> => ({
+  ...count(key, title, `${hint}; the count includes transaction markers and compacted records`),
+  wraps: true,
+  cell: (row) => upTo(row[key]),
+});
+
 /** Shared by the tables of queues and of partitions. */
 export const COUNT_COLUMNS: Column<QueueCounts>[] = [
   {
-    ...count("ready", "Ready", "records that can be delivered; an upper limit with transactions or compaction"),
+    ...limit("ready", "Ready", "records that can be delivered"),
     narrowWidth: "56px",
   },
   { ...count("in_flight", "In flight", "records that a worker has locked"), narrowWidth: "52px" },
-  count(
-    "delayed",
-    "Delayed",
-    "records that wait for a retry or a delivery delay; an upper limit with transactions or compaction",
-  ),
+  limit("delayed", "Delayed", "records that wait for a retry or a delivery delay"),
   count("blocked", "Blocked", "records that wait for an earlier record of their key"),
   {
     key: "age",
@@ -33,12 +39,10 @@ export const COUNT_COLUMNS: Column<QueueCounts>[] = [
     numeric: true,
     cell: (row) => duration(row.oldest_age_ms),
   },
-  {
-    ...count(
-      "dead_lettered",
-      "Dead letters",
-      "records written to the dead-letter topic, including those redriven since",
-    ),
-    narrowWidth: "76px",
-  },
 ];
+
+export const DEAD_LETTERED = count(
+  "dead_lettered",
+  "Dead-lettered",
+  "records written to the dead-letter topic, including those redriven since",
+);

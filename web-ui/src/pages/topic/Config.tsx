@@ -10,7 +10,7 @@ import { type Column, Table } from "../../design/Table";
 import { EditSetting } from "../settings/EditSetting";
 import styles from "../settings/Settings.module.css";
 import { SOURCES } from "../settings/sources";
-import { COMMON_SETTINGS, rankOf } from "./commonSettings";
+import { descriptionOf, followsSource, rankOf } from "./commonSettings";
 import { inWords } from "./settingWords";
 import { useTopic } from "./TopicPage";
 
@@ -42,16 +42,20 @@ export function Config() {
         left.name.localeCompare(right.name),
     );
 
+  const isMirrored = topic.mirror != null;
+
   return (
     <Panel
       title="Settings"
-      note={`${settings.data.filter(isOwn).length} set on this topic`}
+      note={`${settings.data.filter(isOwn).length} set on this topic${isMirrored ? "; most follow the mirror's source, so change them there" : ""}`}
       actions={<Search value={q} placeholder="Search settings" width={200} onChange={setQ} />}
       flush
     >
       <Table
         label={`Settings of ${topic.name}`}
-        columns={topic.allowed?.includes("ALTER_CONFIGS") === false ? SHOWN : [...SHOWN, changing(setEdited)]}
+        columns={
+          topic.allowed?.includes("ALTER_CONFIGS") === false ? SHOWN : [...SHOWN, changing(setEdited, isMirrored)]
+        }
         count={found.length}
         rowAt={(index) => found[index]}
         keyAt={(index) => found[index]?.name ?? index}
@@ -70,8 +74,8 @@ export function Config() {
           onClose={() => setEdited(null)}
           onDone={() => void cache.invalidateQueries({ queryKey: key })}
         >
-          {COMMON_SETTINGS.has(edited.name) && (
-            <p className={styles.documentation}>{COMMON_SETTINGS.get(edited.name)}.</p>
+          {descriptionOf(edited.name) !== undefined && (
+            <p className={styles.documentation}>{descriptionOf(edited.name)}.</p>
           )}
         </EditSetting>
       )}
@@ -85,13 +89,17 @@ const SHOWN: Column<Setting>[] = [
   {
     key: "name",
     title: "Setting",
-    width: "minmax(230px, 0.3fr)",
+    width: "310px",
+    narrowWidth: "138px",
+    wraps: true,
     cell: (setting) => <span className="mono">{setting.name}</span>,
   },
   {
     key: "value",
     title: "Value",
-    width: "minmax(190px, 0.3fr)",
+    width: "minmax(160px, 1fr)",
+    narrowWidth: "86px",
+    wraps: true,
     cell: (setting) => (
       <span title={setting.value}>
         {isOwn(setting) ? <b>{setting.value}</b> : setting.value}{" "}
@@ -102,18 +110,16 @@ const SHOWN: Column<Setting>[] = [
   {
     key: "description",
     title: "Description",
-    width: "minmax(160px, 2fr)",
-    cell: ({ name }) => (
-      <span className="soft" title={COMMON_SETTINGS.get(name)}>
-        {COMMON_SETTINGS.get(name)}
-      </span>
-    ),
+    width: "minmax(160px, 1.1fr)",
+    wraps: true,
+    cell: ({ name }) => <span className="soft">{descriptionOf(name)}</span>,
   },
   {
     key: "default",
     title: "Default",
     hint: "the value that applies without a topic-level override",
-    width: "minmax(90px, 0.1fr)",
+    width: "90px",
+    wraps: true,
     cell: (setting) => <span className="soft">{isOwn(setting) ? defaultOf(setting) : "–"}</span>,
   },
   {
@@ -126,15 +132,17 @@ const SHOWN: Column<Setting>[] = [
   },
 ];
 
-function changing(onEdit: (setting: Setting) => void): Column<Setting> {
+function changing(onEdit: (setting: Setting) => void, isMirrored: boolean): Column<Setting> {
   return {
     key: "edit",
     title: <span className="visually-hidden">Change</span>,
     width: "76px",
+    narrowWidth: "70px",
     numeric: true,
-    // Resetting mirror.in.progress would promote the topic without the checks of the command.
+    // Only taffrail mirror changes its own settings.
     cell: (setting) =>
-      !setting.name.startsWith("mirror.") && (
+      !setting.name.startsWith("mirror.") &&
+      !(isMirrored && followsSource(setting.name)) && (
         <Button
           look="quiet"
           className={styles.change}

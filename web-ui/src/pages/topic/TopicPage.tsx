@@ -1,5 +1,5 @@
-import { getRouteApi, Link, Outlet, useMatchRoute } from "@tanstack/react-router";
-import { createContext, lazy, Suspense, useContext, useState } from "react";
+import { getRouteApi, Link, Outlet, useLocation, useMatchRoute } from "@tanstack/react-router";
+import { createContext, lazy, Suspense, useContext, useEffect, useRef, useState } from "react";
 import { deleteTopic } from "../../api/admin";
 import { recreated } from "../../api/plan";
 import type { TopicDetail } from "../../api/types";
@@ -71,6 +71,15 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
   const compaction = compactionOf(Object.values(about.partitionsById));
   const may = (operation: string) => about.allowed?.includes(operation) !== false;
   const { mirror } = about;
+  const tabs = useRef<HTMLElement>(null);
+  const path = useLocation({ select: (location) => location.pathname });
+  // On a phone, the last tabs are beyond the edge.
+  useEffect(() => {
+    const selected = tabs.current?.querySelector('[aria-current="page"]');
+    if (tabs.current == null || selected == null) return;
+    const beyondPx = selected.getBoundingClientRect().right - tabs.current.getBoundingClientRect().right;
+    tabs.current.scrollLeft += Math.ceil(beyondPx);
+  }, [path]); // oxlint-disable-line react-hooks/exhaustive-deps
   const mayChange = (operation: string) => mirror == null && may(operation);
   return (
     <>
@@ -130,7 +139,9 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
           {mirror != null && (
             <>
               <Fact name="Mirror" title={`Source: ${mirror.source}`}>
-                <Status signal={mirrorSignal(mirror)}>{mirror.state}</Status>
+                <Link to="/mirror">
+                  <Status signal={mirrorSignal(mirror)}>{mirror.state}</Status>
+                </Link>
               </Fact>
               <Fact name="Mirror lag">{mirrorLag(mirror)}</Fact>
             </>
@@ -172,7 +183,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
           )}
         </Facts>
       </div>
-      <nav className={styles.tabs} aria-label={`Views of ${name}`}>
+      <nav ref={tabs} className={styles.tabs} aria-label={`Views of ${name}`}>
         {TABS.filter((tab) => tab.name !== "Table" || about.cleanupPolicy.includes("compact")).map((tab) => (
           <Link
             key={tab.to}

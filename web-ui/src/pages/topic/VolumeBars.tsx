@@ -79,7 +79,7 @@ function notes({ fromMs, bucketMs, records, unknown, exact, estimated }: Volume)
   const toMs = fromMs + bucketMs * records.length;
   const end = day(fromMs) === day(toMs) ? clock(toMs) : `${day(toMs)} ${clock(toMs)}`;
   const offsets = exact === false ? "; counted by offsets, which include transaction markers" : "";
-  const blocks = estimated === true ? "; records in object storage are counted in blocks" : "";
+  const blocks = estimated === true ? "; the times of records in object storage are estimated" : "";
   return `${day(fromMs)} ${clock(fromMs)} to ${end}${missing}${offsets}${blocks}`;
 }
 

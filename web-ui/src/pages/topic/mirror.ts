@@ -1,11 +1,11 @@
-import type { Mirror, MirrorLag } from "../../api/types";
+import type { MirrorLag, MirrorSource } from "../../api/types";
 import type { Signal } from "../../design/Status";
 import { plural } from "../../format/numbers";
 import { seconds } from "../../format/times";
 
-export function mirrorSignal({ state }: Mirror): Signal {
+export function mirrorSignal({ state }: Pick<MirrorSource, "state">): Signal {
   if (state === "running") return "ok";
-  return state === "unknown" || state === "starting" ? "off" : "warn";
+  return state === "unknown" || state === "starting" || state === "promoted" ? "off" : "warn";
 }
 
 /** The parts of a lag that are known. */

@@ -12,6 +12,7 @@ import { bytes, bytesPerSecond, perSecond, plural } from "../../format/numbers";
 import { duration, seconds } from "../../format/times";
 import { usePagedRows } from "../../live/usePagedRows";
 import { useSession } from "../../session/session";
+import { OffsetCount } from "./OffsetCount";
 import styles from "./Topics.module.css";
 import { topicSignal } from "./topicSignal";
 import { NoneVisible } from "../../design/NoneVisible";
@@ -32,7 +33,7 @@ const COLUMNS: Column<Topic>[] = [
   {
     key: "name",
     title: "Topic",
-    width: "minmax(220px, 2.4fr)",
+    width: "minmax(200px, 2.4fr)",
     sortable: true,
     cell: (topic) => (
       <span className={styles.name}>
@@ -42,7 +43,7 @@ const COLUMNS: Column<Topic>[] = [
         </Link>
         {topic.internal && <Tag>internal</Tag>}
         {topic.mirror != null && <Tag>mirrored</Tag>}
-        {topic.remoteBytes != null && <Tag>{`${bytes(topic.remoteBytes)} remote`}</Tag>}
+        {topic.remoteBytes != null && <Tag>tiered</Tag>}
         {topic.cleanupPolicy.includes("compact") && <Tag>compact</Tag>}
       </span>
     ),
@@ -81,13 +82,25 @@ const COLUMNS: Column<Topic>[] = [
     cell: (topic) => quiet(topic.bytesInPerS, bytesPerSecond),
   },
   {
+    key: "count",
+    title: "Records",
+    hint: "an upper limit: offsets, which include transaction markers and aborted and compacted records",
+    width: "104px",
+    numeric: true,
+    cell: (topic) => <OffsetCount key={topic.id} topic={topic} />,
+  },
+  {
     key: "size",
     title: "Size",
-    hint: "size on the leaders' disks",
+    hint: "size on the leaders' disks and in object storage",
     width: "90px",
     numeric: true,
     sortable: true,
-    cell: (topic) => bytes(topic.sizeBytes),
+    cell: ({ sizeBytes, remoteBytes }) => (
+      <span title={remoteBytes == null ? undefined : `${bytes(sizeBytes)} local, ${bytes(remoteBytes)} remote`}>
+        {bytes(sizeBytes == null ? null : sizeBytes + (remoteBytes ?? 0))}
+      </span>
+    ),
   },
   {
     key: "retention",

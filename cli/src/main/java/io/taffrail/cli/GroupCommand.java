@@ -174,7 +174,8 @@ final class GroupCommand {
     }
 
     /** An active member would continue at its own position and overwrite the new offsets. */
-    static void requireInactive(Admin admin, String name, AclOperation operation) {
+    static ConsumerGroupDescription requireInactive(
+            Admin admin, String name, AclOperation operation) {
         ConsumerGroupDescription group = group(admin, name);
         Permissions.require(group.authorizedOperations(), operation, "group " + name);
         int members = group.members().size();
@@ -187,6 +188,7 @@ final class GroupCommand {
                             + (members == 1 ? " consumer" : " consumers")
                             + " and retry.");
         }
+        return group;
     }
 
     @Command(
@@ -206,8 +208,9 @@ final class GroupCommand {
             List<Map<String, @Nullable Object>> targets = new ArrayList<>();
             List<Effect> effects = new ArrayList<>();
             for (String name : names) {
-                requireInactive(admin, name, AclOperation.DELETE);
+                ConsumerGroupDescription group = requireInactive(admin, name, AclOperation.DELETE);
                 Map<PlannedPartition, Long> offsets = new AdminView(admin, true).committed(name);
+                MirroredTopics.requireLasting(admin, group, offsets.keySet());
                 targets.add(
                         Plan.target(
                                 "consumer_group_id",

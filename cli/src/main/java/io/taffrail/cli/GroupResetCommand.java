@@ -6,6 +6,7 @@ import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.PlannedPartition;
 import io.taffrail.plan.Position;
 import io.taffrail.plan.ResetPlan;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -76,12 +78,15 @@ final class GroupResetCommand implements Callable<Integer> {
         }
         Position position = ResetPlan.parse(to, Clock.systemUTC().millis());
         try (Admin admin = cluster.admin()) {
-            requireResettable(admin);
+            ConsumerGroupDescription existing = requireResettable(admin);
             ResetPlan plan = ResetPlan.of(new AdminView(admin, true), group, position, selection());
             // A commit is applied per partition, so a missing permission could leave it half done.
             MissingTopic.describe(admin, plan.topicIds().keySet())
                     .values()
                     .forEach(topic -> Permissions.require(topic, AclOperation.READ));
+            if (existing != null) {
+                requireLasting(admin, existing, plan.moves());
+            }
             if (planned.confirm(plan.plan(), "--to", plan.position())) {
                 Map<TopicPartition, OffsetAndMetadata> offsets = new LinkedHashMap<>();
                 plan.moves()
@@ -99,12 +104,32 @@ final class GroupResetCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** As in Kafka's tool, a reset can create the group. */
-    private void requireResettable(Admin admin) {
+    private static void requireLasting(
+            Admin admin, ConsumerGroupDescription existing, List<ResetPlan.Move> moves) {
+        MirroredTopics.requireLasting(
+                admin,
+                existing,
+                moves.stream()
+                        .filter(move -> move.before() != null)
+                        .map(ResetPlan.Move::partition)
+                        .toList());
+        moves.stream()
+                .filter(ResetPlan.Move::isBackward)
+                .map(move -> move.partition().topic())
+                .distinct()
+                .filter(topic -> MirroredTopics.isMirrored(admin, topic))
+                .forEach(topic ->
+                        System.err.printf(
+                                "Topic %s is mirrored: %s.%n", topic, MirroredChanges.MOVED_BACK));
+    }
+
+    /** Null if the group does not exist. As in Kafka's tool, a reset can create it. */
+    private @Nullable ConsumerGroupDescription requireResettable(Admin admin) {
         try {
-            GroupCommand.requireInactive(admin, group, AclOperation.READ);
+            return GroupCommand.requireInactive(admin, group, AclOperation.READ);
         } catch (GroupIdNotFoundException e) {
             System.err.println("Group " + group + " does not exist. The reset creates it.");
+            return null;
         }
     }
 

@@ -9,6 +9,7 @@ import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.command.Units;
 import io.taffrail.plan.Effect;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.Plan;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -103,6 +104,8 @@ final class TopicAlterCommand implements Callable<Integer> {
                             .map(setting -> topicEffects.inheritedValues(setting).toString())
                             .toList();
             // All changes are checked before the first one is made.
+            changes.forEach(each ->
+                    MirroredTopics.requireLasting(topic, settings, each.setting(), each.after()));
             alter(admin, true);
             if (planned.confirm(
                     Plan.of(
@@ -127,6 +130,11 @@ final class TopicAlterCommand implements Callable<Integer> {
             if (settings.get(change.setting()) instanceof ConfigEntry setting) {
                 effects.addAll(
                         topic.ofSetting(setting, change.after(), Clock.systemUTC().millis()));
+                if (MirroredTopics.isMirrored(settings)
+                        && MirroredChanges.warning(topic.topic().name(), setting.name())
+                                instanceof Effect warning) {
+                    effects.add(warning);
+                }
             }
         }
         return effects;

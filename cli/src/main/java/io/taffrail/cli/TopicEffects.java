@@ -6,10 +6,12 @@ import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.command.Units;
 import io.taffrail.plan.Effect;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.PlannedPartition;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -54,14 +57,52 @@ record TopicEffects(Admin admin, TopicDescription topic) {
         if (bytes != null) {
             effects.add(Effect.note("Its replicas use " + Units.size(bytes) + " of disk."));
         }
-        if (Boolean.parseBoolean(
-                AdminView.topicSettings(admin, topic.name())
-                        .get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG))) {
+        if (isTiered()) {
             effects.add(Effect.note("Its records in object storage are deleted too."));
+        }
+        if (MirroredTopics.isMirrored(admin, topic.name())) {
+            effects.add(MirroredChanges.ofDeletion("Topic " + topic.name()));
         }
         effects.addAll(readers());
         effects.addAll(schemas(cluster));
         return effects;
+    }
+
+    private boolean isTiered() {
+        return Boolean.parseBoolean(
+                AdminView.topicSettings(admin, topic.name())
+                        .get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG));
+    }
+
+    /** The bytes of each partition. The Kafka API does not report those in object storage. */
+    private List<@Nullable Long> sizes() {
+        Map<TopicPartition, Long> largest = new HashMap<>();
+        List<Integer> leaders =
+                topic.partitions().stream()
+                        .map(each -> each.leader())
+                        .filter(node -> node != null && !node.isEmpty())
+                        .map(node -> node.id())
+                        .distinct()
+                        .toList();
+        var options = new DescribeLogDirsOptions().timeoutMs(BROKER_TIMEOUT_MS);
+        for (var response :
+                admin.describeLogDirs(isTiered() ? List.of() : leaders, options)
+                        .descriptions()
+                        .values()) {
+            try {
+                Futures.get(response).values().stream()
+                        .flatMap(directory -> directory.replicaInfos().entrySet().stream())
+                        .forEach(each ->
+                                largest.merge(each.getKey(), each.getValue().size(), Math::max));
+            } catch (KafkaException _) {
+                // The partitions of this broker are reported as unknown.
+            }
+        }
+        List<@Nullable Long> sizes = new ArrayList<>();
+        for (var each : topic.partitions()) {
+            sizes.add(largest.get(new TopicPartition(topic.name(), each.partition())));
+        }
+        return sizes;
     }
 
     private List<Effect> schemas(TargetCluster cluster) {
@@ -107,6 +148,8 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                                             view.offsetsAt(
                                                     online,
                                                     Math.max(0, nowMs - Long.parseLong(after))))));
+                } else if (name.equals(TopicConfig.RETENTION_BYTES_CONFIG)) {
+                    effects.add(Effect.ofExcess(topic.name(), sizes(), Long.parseLong(after)));
                 } else if (name.equals(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG)) {
                     effects.add(
                             Effect.ofRemoteRecords(

@@ -10,6 +10,7 @@ import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.BatchReader;
@@ -68,6 +69,15 @@ final class DeadLetters {
         }
     }
 
+    /** Tools delete the settings that nobody has declared, so the default topics need none. */
+    private boolean acceptsDeadLetters(String topic, EffectiveConfigs configs) {
+        MetadataImage image = queues.ports.image().get();
+        return image.configs(ConfigResource.topic(topic))
+                        .containsKey(ShareConfigs.DEAD_LETTER_ENABLE)
+                ? configs.topicBoolean(topic, ShareConfigs.DEAD_LETTER_ENABLE)
+                : DeadLetterPermissions.isShared(image, topic);
+    }
+
     private void write(List<Archiving> due) {
         String name = queue.state().settings().deadLetterTopic();
         if (name.isEmpty() || name.equals(queue.partition.id().topic())) {
@@ -76,7 +86,7 @@ final class DeadLetters {
         }
         TopicImage topic = queues.ports.image().get().topic(name);
         EffectiveConfigs configs = queues.configs();
-        if (topic == null || !configs.topicBoolean(name, ShareConfigs.DEAD_LETTER_ENABLE)) {
+        if (topic == null || !acceptsDeadLetters(name, configs)) {
             retry(
                     "topic %s %s: it must exist with %s=true"
                             .formatted(

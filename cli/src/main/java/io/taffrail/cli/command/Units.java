@@ -1,5 +1,6 @@
 package io.taffrail.cli.command;
 
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.PlanException;
 import io.taffrail.plan.Times;
 import java.math.BigDecimal;
@@ -116,13 +117,6 @@ public final class Units {
 
     /** A rounded size in decimal units. */
     public static String size(long bytes) {
-        int power = Math.min(4, (Long.toString(bytes).length() - 1) / 3);
-        return power == 0
-                ? bytes + " B"
-                : String.format(
-                        Locale.ROOT,
-                        "%.1f %cB",
-                        bytes / Math.pow(1_000, power),
-                        "KMGT".charAt(power - 1));
+        return Effect.size(bytes);
     }
 }

@@ -97,6 +97,43 @@ public record Effect(String text, boolean isLoss) {
     }
 
     /**
+     * @param sizes the bytes of each partition, or an upper limit; null where it is unknown
+     * @param limitBytes the new {@code retention.bytes}, which applies to each partition
+     */
+    public static Effect ofExcess(String topic, List<@Nullable Long> sizes, long limitBytes) {
+        long total = 0;
+        long excess = 0;
+        int unknown = 0;
+        for (Long each : sizes) {
+            total += each == null ? 0 : each;
+            excess += each == null ? 0 : Math.max(0, each - limitBytes);
+            unknown += each == null ? 1 : 0;
+        }
+        List<String> parts = new ArrayList<>();
+        if (excess > 0 || unknown == 0) {
+            parts.add(excess == 0 ? "nothing" : "up to " + size(excess) + " of " + size(total));
+        }
+        if (unknown > 0) {
+            parts.add("an unknown amount in " + count(unknown, "partition"));
+        }
+        return note(
+                "Above the new limit in %s now: %s."
+                        .formatted(topic, String.join(", and ", parts)));
+    }
+
+    /** A rounded size in decimal units. */
+    public static String size(long bytes) {
+        int power = Math.min(4, (Long.toString(bytes).length() - 1) / 3);
+        return power == 0
+                ? bytes + " B"
+                : String.format(
+                        Locale.ROOT,
+                        "%.1f %cB",
+                        bytes / Math.pow(1_000, power),
+                        "KMGT".charAt(power - 1));
+    }
+
+    /**
      * @param records as in {@link #ofTopicDeletion}
      */
     public static Effect ofRemoteRecords(String topic, List<@Nullable Long> records) {

@@ -41,6 +41,10 @@ public record ResetPlan(String group, List<Move> moves, Map<String, UUID> topicI
             return wanted != after();
         }
 
+        public boolean isBackward() {
+            return before != null && after() < before;
+        }
+
         /** Without a committed offset, the whole log is unread. */
         public long lagBefore() {
             long next = before == null ? startOffset : Math.max(before, startOffset);

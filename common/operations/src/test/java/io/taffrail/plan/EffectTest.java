@@ -28,6 +28,14 @@ class EffectTest {
     }
 
     @Test
+    void aSizeLimitAppliesToEachPartition() {
+        assertThat(Effect.ofExcess("t", Arrays.asList(9_000_000L, 1_000_000L), 2_000_000).text())
+                .isEqualTo("Above the new limit in t now: up to 7.0 MB of 10.0 MB.");
+        assertThat(Effect.ofExcess("t", Arrays.asList(5L, null), 10).text())
+                .endsWith(": an unknown amount in 1 partition.");
+    }
+
+    @Test
     void anUnknownCountIsNotZero() {
         assertThat(Effect.ofTopicDeletion("t", Arrays.asList(0L, null)).text())
                 .contains(

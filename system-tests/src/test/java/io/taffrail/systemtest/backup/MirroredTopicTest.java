@@ -155,7 +155,16 @@ class MirroredTopicTest {
         assertThat(Program.run("node", script, node.bootstrapServers(), "orders").output())
                 .contains("1000 1005");
 
-        Program.run("kcat", "-b", node.bootstrapServers(), "-o", "beginning", "-e", "-G", "kcat", "orders");
+        Program.run(
+                "kcat",
+                "-b",
+                node.bootstrapServers(),
+                "-o",
+                "beginning",
+                "-e",
+                "-G",
+                "kcat",
+                "orders");
         assertThat(admin.listConsumerGroupOffsets("kcat").partitionsToOffsetAndMetadata().get())
                 .extractingByKey(new TopicPartition("orders", 0))
                 .extracting(OffsetAndMetadata::offset)
@@ -321,9 +330,9 @@ class MirroredTopicTest {
                                 definition,
                                 JSON,
                                 "-XPUT",
-                                "-d{\"name\":\"orders\",\"settings\":{\"retention.ms\":\"9\"}}"))
+                                "-d{\"name\":\"orders\",\"settings\":{\"min.insync.replicas\":\"1\"}}"))
                 .endsWith("200");
-        assertThat(curl(definition)).contains("retention.ms").doesNotContain("mirror");
+        assertThat(curl(definition)).contains("min.insync.replicas").doesNotContain("mirror");
         assertThat(curl("/topics/orders/records", "-dx")).contains(REMEDY);
     }
 
@@ -457,6 +466,8 @@ class MirroredTopicTest {
             assertThat(shown.get("mirror").toString())
                     .contains(
                             "\"state\":\"running\"", "\"lagRecords\":\"3\"", "\"lagSeconds\":0.5");
+            assertThat(json("/ui/v1/mirror?q=" + topic).at("/items/0/mirror/lagRecords").asString())
+                    .isEqualTo("3");
             assertThat(shown.at("/partitionsById/0/mirror/lagRecords").asString()).isEqualTo("3");
             assertThat(metrics())
                     .contains(
@@ -576,6 +587,65 @@ class MirroredTopicTest {
                         .hasCauseInstanceOf(PolicyViolationException.class);
             }
         }
+    }
+
+    @Test
+    void changesThatTheMirrorWouldUndoAreRejected() throws Exception {
+        mirrored("copied", Map.of("segment.ms", "600000"));
+        var partition = new TopicPartition("copied", 0);
+        admin.alterConsumerGroupOffsets("fraud", Map.of(partition, new OffsetAndMetadata(1_000)))
+                .all()
+                .get();
+        String settings = V3 + "/topics/copied/configs";
+        String group = V3 + "/consumer-groups/fraud";
+        for (String response :
+                List.of(
+                        curl(settings + "/retention.ms", JSON, "-XPUT", "-d{\"value\":\"7\"}"),
+                        curl(settings + "/segment.ms?dry_run=true", "-XDELETE"),
+                        curl(
+                                V3 + "/topics/-/configs:alter",
+                                JSON,
+                                "-d{\"data\":[{\"topic_name\":\"copied\",\"configs\":[{\"name\":\"retention.ms\",\"value\":\"7\"}]}]}"),
+                        curl(
+                                V3 + "/topic-definitions/copied",
+                                JSON,
+                                "-XPUT",
+                                "-d{\"name\":\"copied\",\"settings\":{}}"),
+                        curl(group + "/offsets:reset?dry_run=true", JSON, "-d{\"to\":\"+1\"}"),
+                        curl(group + "/offsets/copied", "-XDELETE"),
+                        curl(group, "-XDELETE"))) {
+            assertThat(response).contains("is mirrored", "in the source cluster").endsWith("400");
+        }
+        for (String command :
+                List.of(
+                        "topic alter copied -c retention.ms=30d",
+                        "group reset fraud --to latest --execute",
+                        "group delete fraud")) {
+            Program run =
+                    TaffrailCommand.run((command + " -b " + node.bootstrapServers()).split(" "));
+            assertThat(run.output()).contains("is mirrored", "in the source cluster");
+            assertThat(run.exitCode()).isNotZero();
+        }
+        assertThat(curl(settings + "/segment.ms", JSON, "-XPUT", "-d{\"value\":\"600000\"}"))
+                .as("the value that it already has")
+                .endsWith("204");
+        assertThat(
+                        curl(
+                                settings + "/min.insync.replicas?dry_run=true",
+                                JSON,
+                                "-XPUT",
+                                "-d{\"value\":\"1\"}"))
+                .contains("If the source sets min.insync.replicas")
+                .endsWith("200");
+        soon().untilAsserted(() -> {
+            JsonNode shown = json("/ui/v1/groups/fraud");
+            assertThat(shown.get("measured").asBoolean()).isTrue();
+            assertThat(shown.get("mirroredTopics").toString()).contains("copied");
+            assertThat(shown.get("standing").isNull()).isTrue();
+        });
+
+        promote("copied");
+        soon().untilAsserted(() -> assertThat(curl(group, "-XDELETE")).endsWith("204"));
     }
 
     @Test

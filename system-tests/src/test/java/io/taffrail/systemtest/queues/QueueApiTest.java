@@ -18,6 +18,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -363,6 +364,52 @@ class QueueApiTest {
         assertThat(command("describe", "failing", "g-failing"))
                 .contains("ready: 1", "share.ordering: none");
         assertThat(fields(receive(queue, ""), "value")).containsExactly("7");
+    }
+
+    @Test
+    void deadLettersThatCannotBeWrittenAreAProblemOfTheCluster() {
+        String queue = topic("blocked", "1");
+        String setting = V3 + "/topics/dlq.blocked/configs/errors.deadletterqueue.group.enable";
+        call(201, "POST " + V3 + "/topics", "{'topic_name':'dlq.blocked','partitions_count':1}");
+        call(204, "PUT " + setting, "{'value':'true'}");
+        call(
+                201,
+                "PUT " + queue,
+                "{'configs':{'errors.deadletterqueue.topic.name':'dlq.blocked'}}");
+        call(204, "DELETE " + setting, "");
+        call(200, "POST " + queue + "/reject", receipts(receive(queue, "").get(0), ""));
+
+        String problem = "Queue g-blocked on blocked cannot finish records";
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(call(200, "GET /ui/v1/overview", "").toString())
+                                .contains(problem, "dlq.blocked does not accept dead letters"));
+        call(204, "PUT " + setting, "{'value':'true'}");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(call(200, "GET /ui/v1/overview", "").toString())
+                                .doesNotContain(problem));
+    }
+
+    @Test
+    void theDefaultTopicAcceptsDeadLettersWithoutItsSettingAndTheListCountsThoseThatWait() {
+        String queue = topic("undeclared", "1", "2", "3");
+        call(201, "PUT " + queue, "");
+        call(
+                204,
+                "DELETE " + V3 + "/topics/dlq.queues/configs/errors.deadletterqueue.group.enable",
+                "");
+        receive(queue, "limit=3")
+                .forEach(each -> call(200, "POST " + queue + "/reject", receipts(each, "")));
+        awaitCount(queue, "dead_lettered", 3);
+        String list = "GET /topics/undeclared/queues";
+        assertThat(call(200, list, "").at("/queues/0/dead_letters_waiting").asInt()).isEqualTo(3);
+
+        call(
+                200,
+                "POST " + queue + "/redrive",
+                "{'limit':1000,'only':[{'partition':0,'offset':1}]}");
+        assertThat(call(200, list, "").at("/queues/0/dead_letters_waiting").asInt()).isEqualTo(2);
     }
 
     @Test

@@ -76,6 +76,12 @@ public final class MirrorConfigs {
         return isMirrored(image, topic) ? readOnly(topic) : null;
     }
 
+    /** Whether a mirror maintains the settings and the progress of the group's queue. */
+    public static boolean isCopiedQueue(MetadataImage image, String topic, String group) {
+        return isMirrored(image, topic)
+                && image.configs(ConfigResource.group(group)).containsKey(SOURCE);
+    }
+
     /** Clients do not retry this error code, whereas they wait for a topic that is restored. */
     public static Rejection readOnly(String topic) {
         return new Rejection(

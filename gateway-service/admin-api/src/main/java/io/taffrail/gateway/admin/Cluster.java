@@ -33,7 +33,9 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.Plan;
+import io.taffrail.plan.PlanException;
 import io.taffrail.protocol.api.Listeners;
 import java.util.List;
 import java.util.Map;
@@ -289,6 +291,7 @@ public final class Cluster {
             List<ConfigChange> changes,
             boolean validateOnly,
             Supplier<Plan> plan) {
+        requireLasting(resource, changes);
         PlanRequest.ofThread()
                 .confirm(plan, () -> execute(admin().alterConfigs(resource, changes, true)));
         execute(admin().alterConfigs(resource, changes, validateOnly));
@@ -339,6 +342,22 @@ public final class Cluster {
 
     static ProblemException invalid(String detail) {
         return new ProblemException(Problem.badRequest(detail));
+    }
+
+    /** Rejects the changes of a topic's settings that its mirror would undo. */
+    void requireLasting(ConfigResource resource, List<ConfigChange> changes) {
+        MetadataImage image = image();
+        if (resource.type() != ConfigResource.Type.TOPIC
+                || !MirrorConfigs.isMirrored(image, resource.name())) {
+            return;
+        }
+        for (ConfigChange change : changes) {
+            PlanException rejection = MirroredChanges.ofSetting(resource.name(), change.name());
+            if (rejection != null
+                    && !ConfigChanges.areApplied(image.configs(resource), List.of(change))) {
+                throw rejection;
+            }
+        }
     }
 
     /** The mirror does not use this API, so even a super user is rejected. */

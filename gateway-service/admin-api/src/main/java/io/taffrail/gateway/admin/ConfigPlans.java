@@ -8,6 +8,7 @@ import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -16,6 +17,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Effect;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.Plan;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -223,6 +225,12 @@ final class ConfigPlans {
                         return;
                     }
                     effects.addAll(ofSetting);
+                    if (topic != null
+                            && MirrorConfigs.isMirrored(image, topic.name())
+                            && MirroredChanges.warning(topic.name(), each.name())
+                                    instanceof Effect warning) {
+                        effects.add(warning);
+                    }
                     if (each.precedence() != null) {
                         effects.add(
                                 Effect.note(each.precedence() + " takes precedence" + where + "."));
@@ -273,11 +281,19 @@ final class ConfigPlans {
                                 cluster.use().recordsOlderThan(List.of(topic), retentionMs)));
             }
         }
+        if (change.name().equals(TopicConfigs.RETENTION_BYTES) && isLong(change.after())) {
+            effects.add(excess(topic.name(), List.of(topic), change));
+        }
         if (change.name().equals(TierConfigs.ENABLE)) {
             effects.add(Effect.ofRemoteRecords(topic.name(), cluster.use().remoteRecords(topic)));
         }
         effects.addAll(cluster.use().readers(cluster, topic.name()).effects());
         return effects;
+    }
+
+    private Effect excess(String name, List<TopicImage> topics, Transition change) {
+        return Effect.ofExcess(
+                name, TopicUse.sizes(cluster, topics), Long.parseLong(change.after().strip()));
     }
 
     /** The topics that have a replica on the brokers and do not override the setting. */
@@ -298,14 +314,18 @@ final class ConfigPlans {
                 inheritors(cluster.topics(image.clusterId()).stream(), change, brokers).toList();
         List<String> names = topics.stream().map(TopicImage::name).toList();
         List<Effect> effects = new ArrayList<>(Effect.ofReaders("topic", names));
-        if (!topics.isEmpty() && change.name().endsWith(TopicConfigs.RETENTION_MS)) {
+        if (!topics.isEmpty() && isLong(change.after())) {
             List<TopicImage> expiring =
                     topics.stream().filter(topic -> isDeleting(topic, brokers.getFirst())).toList();
-            long retentionMs = Long.parseLong(change.after().strip());
-            effects.add(
-                    Effect.ofExpiry(
-                            names.size() == 1 ? names.getFirst() : "these topics",
-                            cluster.use().recordsOlderThan(expiring, retentionMs)));
+            String name = names.size() == 1 ? names.getFirst() : "these topics";
+            if (change.name().endsWith(TopicConfigs.RETENTION_MS)) {
+                long retentionMs = Long.parseLong(change.after().strip());
+                effects.add(
+                        Effect.ofExpiry(
+                                name, cluster.use().recordsOlderThan(expiring, retentionMs)));
+            } else if (change.name().endsWith(TopicConfigs.RETENTION_BYTES)) {
+                effects.add(excess(name, expiring, change));
+            }
         }
         if (!cluster.caller().now().isUnlimited()) {
             effects.add(Effect.note("Topics that you may not describe are not listed."));

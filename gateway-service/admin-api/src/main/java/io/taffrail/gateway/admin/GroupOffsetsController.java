@@ -8,7 +8,9 @@ import io.taffrail.gateway.admin.GroupResources.OffsetReset;
 import io.taffrail.gateway.clusterclient.GroupAdmin.Description;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.PlannedPartition;
 import io.taffrail.plan.ResetPlan;
 import jakarta.servlet.http.HttpServletRequest;
@@ -59,7 +61,9 @@ public final class GroupOffsetsController {
                 @ApiResponse(
                         responseCode = "200",
                         description = "The offsets before and after the reset."),
-                @ApiResponse(responseCode = "400", description = "The position is invalid."),
+                @ApiResponse(
+                        responseCode = "400",
+                        description = "The position is invalid, or the group is mirrored."),
                 @ApiResponse(
                         responseCode = "404",
                         description = "The group or partition does not exist."),
@@ -93,7 +97,7 @@ public final class GroupOffsetsController {
                 planRequest.isDryRun(),
                 moves.stream().mapToLong(ResetPlan.Move::lagBefore).sum(),
                 moves.stream().mapToLong(ResetPlan.Move::lagAfter).sum(),
-                moves.stream().map(GroupOffsetsController::resource).toList(),
+                moves.stream().map(this::resource).toList(),
                 moves.isEmpty() ? null : plan.position().toString(),
                 planId);
     }
@@ -119,7 +123,7 @@ public final class GroupOffsetsController {
                 .toList();
     }
 
-    private static OffsetChange resource(ResetPlan.Move moved) {
+    private OffsetChange resource(ResetPlan.Move moved) {
         return new OffsetChange(
                 moved.partition().topic(),
                 moved.partition().number(),
@@ -130,14 +134,18 @@ public final class GroupOffsetsController {
                 moved.lagBefore(),
                 moved.lagAfter(),
                 moved.isClamped(),
-                moved.isClamped()
-                        ? "offset "
-                                + moved.wanted()
-                                + " is outside the log's range of "
-                                + moved.startOffset()
-                                + " to "
-                                + moved.endOffset()
-                        : null);
+                note(moved));
+    }
+
+    private @Nullable String note(ResetPlan.Move moved) {
+        if (moved.isClamped()) {
+            return "offset %d is outside the log's range of %d to %d"
+                    .formatted(moved.wanted(), moved.startOffset(), moved.endOffset());
+        }
+        return moved.isBackward()
+                        && MirrorConfigs.isMirrored(cluster.image(), moved.partition().topic())
+                ? MirroredChanges.MOVED_BACK
+                : null;
     }
 
     @Operation(

@@ -11,9 +11,12 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.plan.Effect;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.OffsetToken;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.PlannedPartition;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +64,11 @@ public final class GroupResets {
         plan.topicIds()
                 .keySet()
                 .forEach(topic -> cluster.require(Operation.READ, ResourceKind.TOPIC, topic));
+        requireLasting(
+                group,
+                plan.moves().stream()
+                        .filter(move -> move.before() != null)
+                        .map(move -> move.partition().topic()));
         return plan;
     }
 
@@ -88,6 +97,11 @@ public final class GroupResets {
 
     void delete(Description group) {
         requireInactive(group);
+        if (!group.hasHadMembers()) {
+            requireLasting(
+                    group,
+                    view.committed(group.group()).keySet().stream().map(PlannedPartition::topic));
+        }
         PlanRequest.ofThread().confirm(() -> deletion(group.group()));
         cluster.await(cluster.groupDirectory().delete(group.group()));
     }
@@ -107,6 +121,7 @@ public final class GroupResets {
      * @param partitions partitions of the topic
      */
     void deleteOffsets(Description group, String topic, List<TopicPartition> partitions) {
+        requireLasting(group, Stream.of(topic));
         PlanRequest.ofThread().confirm(() -> offsetDeletion(group, topic, partitions));
         cluster.await(cluster.groupDirectory().deleteOffsets(group.group(), partitions));
     }
@@ -147,6 +162,16 @@ public final class GroupResets {
                         .formatted(group.group(), Effect.count(targets.size(), "partition"), topic);
         return new Plan("delete_offsets", targets)
                 .withEffects(() -> List.of(new Effect(text, true)));
+    }
+
+    /** Rejects a change of offsets in these topics that their mirror would undo. */
+    private void requireLasting(Description group, Stream<String> topics) {
+        MetadataImage image = cluster.image();
+        topics.filter(topic -> !group.hasHadMembers() && MirrorConfigs.isMirrored(image, topic))
+                .findFirst()
+                .ifPresent(topic -> {
+                    throw MirroredChanges.ofOffsets(group.group(), topic);
+                });
     }
 
     private static void requireInactive(Description group) {

@@ -106,6 +106,7 @@ public final class ManyTopicConfigsController {
             List<ConfigChange> ofTopic =
                     ConfigChanges.of(each.configs(), "configs of topic " + topic);
             ConfigChanges.requireKnown(ofTopic, TopicConfigs.all(), TopicConfigs::rejection);
+            cluster.requireLasting(ConfigResource.topic(topic), ofTopic);
             changes.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(ofTopic);
         }
         return changes;

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.admin;
 
+import io.taffrail.gateway.clusterclient.BrokerProbe;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.GroupAdmin;
 import io.taffrail.gateway.clusterclient.GroupAdmin.GroupStatus;
@@ -16,6 +17,7 @@ import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.plan.Effect;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -127,6 +129,33 @@ public record TopicUse(
      */
     List<@Nullable Long> recordsOlderThan(List<TopicImage> topics, long ageMs) {
         return recordsBefore(topics, Math.max(0, clock.nowMs() - ageMs));
+    }
+
+    /**
+     * The bytes of each partition on its leader and in object storage; null where it is unknown.
+     * Uploaded records that are still local count twice.
+     */
+    static List<@Nullable Long> sizes(Cluster cluster, List<TopicImage> topics) {
+        Map<Integer, CallResult<BrokerProbe.Storage>> leaders = new HashMap<>();
+        List<@Nullable Long> sizes = new ArrayList<>();
+        for (TopicImage topic : topics) {
+            for (PartitionImage each : topic.partitions()) {
+                if (each.hasLeader()
+                        && leaders.computeIfAbsent(
+                                        each.leader(), id -> cluster.brokers().storage(id).join())
+                                instanceof CallResult.Success<BrokerProbe.Storage>(var storage)) {
+                    var partition = new TopicPartition(topic.name(), each.partition());
+                    sizes.add(
+                            storage.logBytes().getOrDefault(partition, 0L)
+                                    + cluster.image()
+                                            .tier(topic.id(), each.partition())
+                                            .sizeBytes());
+                } else {
+                    sizes.add(null);
+                }
+            }
+        }
+        return sizes;
     }
 
     /** As {@link #records}, for the offsets that are only in object storage. */

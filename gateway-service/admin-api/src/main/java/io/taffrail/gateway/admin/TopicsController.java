@@ -6,9 +6,11 @@ import io.taffrail.gateway.admin.Resources.Topic;
 import io.taffrail.gateway.clusterclient.ClusterAdmin;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Effect;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.Plan;
 import io.taffrail.protocol.access.AuthorizedOperations;
 import jakarta.servlet.http.HttpServletRequest;
@@ -190,13 +192,15 @@ public final class TopicsController {
                         "webhooks",
                         readers.webhooks())
                 .withEffects(() ->
-                        Stream.concat(
-                                        Stream.of(
-                                                Effect.ofTopicDeletion(
-                                                        topic.name(),
-                                                        cluster.use().records(topic))),
-                                        readers.effects().stream())
+                        Stream.concat(ofRecords(topic).stream(), readers.effects().stream())
                                 .toList());
+    }
+
+    private List<Effect> ofRecords(TopicImage topic) {
+        Effect deletion = Effect.ofTopicDeletion(topic.name(), cluster.use().records(topic));
+        return MirrorConfigs.isMirrored(cluster.image(), topic.name())
+                ? List.of(deletion, MirroredChanges.ofDeletion("Topic " + topic.name()))
+                : List.of(deletion);
     }
 
     private static ClusterAdmin.NewTopic newTopic(Requests.NewTopic body) {

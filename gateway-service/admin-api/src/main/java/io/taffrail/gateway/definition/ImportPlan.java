@@ -11,7 +11,9 @@ import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicNames;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.Plan;
+import io.taffrail.plan.PlanException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -102,9 +104,23 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                     existing == null ? creation(normalized) : change(normalized, existing);
             if (change == null) {
                 unchangedCount++;
-            } else {
+            } else if (isLasting(normalized, change)) {
                 changes.add(change);
             }
+        }
+
+        /** Reports each change of a setting that the topic's mirror would undo. */
+        private boolean isLasting(TopicDefinition topic, TopicChange change) {
+            int before = errors.size();
+            if (MirrorConfigs.isMirrored(image, topic.name())) {
+                for (Difference each : change.differences()) {
+                    PlanException rejection = MirroredChanges.ofSetting(topic.name(), each.name());
+                    if (rejection != null) {
+                        addError(topic, each.name(), String.valueOf(rejection.getMessage()));
+                    }
+                }
+            }
+            return errors.size() == before;
         }
 
         private void addError(TopicDefinition topic, String field, String cause) {

@@ -52,7 +52,9 @@ import io.taffrail.gateway.ws.SocketUpgrades;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.metadata.QueueStateTopic;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -102,8 +104,21 @@ class DashboardViewsConfiguration {
         if (services.directory()
                 instanceof CallResult.Success<WorkQueue.Directory>(var directory)) {
             Access access = Access.unrestricted(new Caller(Principal.node("alerts"), "127.0.0.1"));
-            var queues = new QueueAlerts(directory, access, thresholds, time.clock());
-            all = () -> queues.observe().and(probed.get());
+            var queues =
+                    new QueueAlerts(
+                            directory,
+                            queue ->
+                                    MirrorConfigs.isCopiedQueue(
+                                            metadata.image(), queue.topic(), queue.group()),
+                            access,
+                            thresholds,
+                            time.clock());
+            all =
+                    () ->
+                            metadata.image().topic(QueueStateTopic.NAME) == null
+                                            && thresholds.get().msByGroup().isEmpty()
+                                    ? probed.get()
+                                    : queues.observe().and(probed.get());
         }
         return new OtherProblems(settings.topic(), thresholds, all, time.clock());
     }

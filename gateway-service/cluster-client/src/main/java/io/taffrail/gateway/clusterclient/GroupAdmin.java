@@ -82,6 +82,11 @@ public interface GroupAdmin {
             int epoch,
             List<Member> members) {
 
+        /** False if its offsets were only committed from outside, as a mirror does. */
+        public boolean hasHadMembers() {
+            return !protocolType.isEmpty() || !members.isEmpty();
+        }
+
         /** The member that reads the partition, or null. */
         public @Nullable Member owner(TopicPartition partition) {
             return members.stream()

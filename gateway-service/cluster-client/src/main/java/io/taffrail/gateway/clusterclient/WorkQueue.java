@@ -88,6 +88,14 @@ public interface WorkQueue {
      */
     CompletableFuture<CallResult<List<QueueResult>>> counts();
 
+    /**
+     * An upper limit of the dead letters that have not been redriven. It reads none, so it also
+     * counts the letters that other queues have written since the last redrive.
+     *
+     * @param written how many dead letters the queue has written
+     */
+    CompletableFuture<Long> waitingDeadLetters(long written);
+
     /** Delivers the records of up to that many dead letters again, to this group only. Blocks. */
     default CallResult<Redriven> redrive(int lettersMax) {
         return redrive(lettersMax, _ -> true);

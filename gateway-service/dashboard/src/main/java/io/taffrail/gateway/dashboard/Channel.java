@@ -70,6 +70,17 @@ public sealed interface Channel {
 
     record Group(String name) implements Channel {}
 
+    /**
+     * The sources of the mirrored topics, and a page of those topics, the worst first.
+     *
+     * @param q a case-insensitive substring of the topic's name; empty for all
+     */
+    record Mirror(String q, int offset, int limit) implements Channel {
+        public Mirror {
+            requirePage(offset, limit);
+        }
+    }
+
     /** The open transactions, and the records that they block. */
     record Transactions() implements Channel {}
 
@@ -179,6 +190,11 @@ public sealed interface Channel {
                             parameters.integer("offset", 0),
                             parameters.integer("limit", 100));
             case "group" -> new Group(parameters.required("name"));
+            case "mirror" ->
+                    new Mirror(
+                            parameters.text("q", ""),
+                            parameters.integer("offset", 0),
+                            parameters.integer("limit", 100));
             case "transactions" -> new Transactions();
             case "events" ->
                     new Events(
@@ -193,7 +209,7 @@ public sealed interface Channel {
                     throw new InvalidChannelException(
                             "unknown channel "
                                     + channel
-                                    + ": use overview, nodes, topics, topic, groups, group, broker, transactions, events or series");
+                                    + ": use overview, nodes, topics, topic, groups, group, broker, mirror, transactions, events or series");
         };
     }
 

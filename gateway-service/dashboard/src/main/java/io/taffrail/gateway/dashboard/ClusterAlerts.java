@@ -81,7 +81,7 @@ record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
     private boolean isGroupMeasured(Alert alert, GroupSnapshot groups) {
         String name = alert.subject();
         GroupEntry group = name == null ? null : groups.groups().get(name);
-        return group == null || !mayContinue(alert.type(), group, thresholds);
+        return group == null || !mayContinue(alert.type(), group.local(), thresholds);
     }
 
     /**

@@ -153,7 +153,7 @@ record ClusterViewBuilder(
                 .forEach((broker, status) -> more.addAll(TieringFindings.of(broker, status)));
         others.present().forEach(alert -> more.add(Finding.of(alert)));
         entries.forEach(group ->
-                ClusterAlerts.lag(group, thresholds).map(Finding::of).ifPresent(more::add));
+                ClusterAlerts.lag(group.local(), thresholds).map(Finding::of).ifPresent(more::add));
         return new Diagnosis(
                 facts,
                 HealthReport.findings(facts, entries, more).stream()

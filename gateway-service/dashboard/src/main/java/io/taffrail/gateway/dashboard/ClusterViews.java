@@ -135,6 +135,7 @@ public final class ClusterViews {
     /**
      * @param seconds null if unknown
      * @param members the group's member count
+     * @param mirrored whether its consumers run in the source of a mirror
      */
     public record WorstLag(
             String group,
@@ -142,7 +143,8 @@ public final class ClusterViews {
             int partition,
             String records,
             @Nullable Double seconds,
-            int members) {}
+            int members,
+            boolean mirrored) {}
 
     /**
      * @param usableBytes rounded to MiB, so that not every append is sent as a change

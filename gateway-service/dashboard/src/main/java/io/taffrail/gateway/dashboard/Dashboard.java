@@ -245,6 +245,11 @@ public final class Dashboard {
                             .thenApply(response ->
                                     response.map(
                                             detail -> ViewPermissions.filtered(detail, access)));
+            case Channel.Mirror requested ->
+                    CompletableFuture.completedFuture(
+                            CallResult.of(
+                                    new MirrorPageBuilder(metadata.image(), mirrors.last(), access)
+                                            .page(requested)));
             case Channel.Transactions _ ->
                     newestGroups()
                             .thenCompose(transactions::page)

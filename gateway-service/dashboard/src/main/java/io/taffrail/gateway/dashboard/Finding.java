@@ -43,6 +43,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         CERTIFICATE_EXPIRES("warn"),
         CONNECT_UNREACHABLE("warn"),
         CONNECTOR_FAILED("warn"),
+        QUEUE_PROBLEM("warn"),
         QUEUE_LAG("warn"),
         GROUP_REBALANCES("warn"),
         GROUP_STUCK("warn"),
@@ -91,9 +92,9 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         String page =
                 switch (impact) {
                     case GROUP_LAG -> "group";
-                    case QUEUE_LAG -> "queues";
+                    case QUEUE_PROBLEM, QUEUE_LAG -> "queues";
                     case CERTIFICATE_EXPIRES -> "brokers";
-                    case MIRROR_STOPPED, MIRROR_PROBLEM, MIRROR_LAG -> "topic";
+                    case MIRROR_STOPPED, MIRROR_PROBLEM, MIRROR_LAG -> "mirror";
                     default -> "connectors";
                 };
         String what = alert.summary();

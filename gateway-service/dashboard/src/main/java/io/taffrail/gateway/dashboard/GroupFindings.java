@@ -56,7 +56,8 @@ final class GroupFindings {
             return rebalances(group, description, rebalances);
         }
         if (group.members() == 0) {
-            return group.records() == 0 ? null : withoutMembers(group);
+            GroupEntry local = group.local();
+            return local.records() == 0 ? null : withoutMembers(local);
         }
         List<Lag> stuck = group.lags().stream().filter(group::isStuck).toList();
         if (!stuck.isEmpty()) {
@@ -129,9 +130,16 @@ final class GroupFindings {
                 "Group " + name + " has no consumers",
                 group.emptySinceMs(),
                 records(group.records()) + " unconsumed" + lagSuffix(group) + ".",
-                isIdle
-                        ? "Start its consumers, or delete the group if it is no longer needed."
-                        : "Start its consumers.");
+                adviceWithoutMembers(group, isIdle));
+    }
+
+    private static String adviceWithoutMembers(GroupEntry group, boolean isIdle) {
+        if (!group.isMirrored() && !group.mirroredTopics().isEmpty()) {
+            return "It reads a mirrored topic. Start its consumers only if they do not run in the source.";
+        }
+        return isIdle
+                ? "Start its consumers, or delete the group if it is no longer needed."
+                : "Start its consumers.";
     }
 
     private static Finding stuck(GroupEntry group, Description description, List<Lag> stuck) {
@@ -181,6 +189,18 @@ final class GroupFindings {
                 "It consumes %s records/s, and producers write %s records/s."
                         .formatted(rate(read), rate(written));
         boolean catchesUp = read > written * (1 + RATE_TOLERANCE);
+        Lag still = catchesUp ? group.stillPartition() : null;
+        if (still != null) {
+            return finding(
+                    Impact.GROUP_BEHIND,
+                    group,
+                    brief,
+                    what,
+                    null,
+                    rates,
+                    "It has not committed in %s-%d recently, so that partition is not catching up. Check again in a minute."
+                            .formatted(still.partition().topic(), still.partition().partition()));
+        }
         boolean isSlower = read < written * (1 - RATE_TOLERANCE);
         return finding(
                 Impact.GROUP_BEHIND,

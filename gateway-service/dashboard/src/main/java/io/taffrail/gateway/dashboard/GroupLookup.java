@@ -8,6 +8,7 @@ import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.GroupViews.GroupDetail;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.GroupProgress;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.List;
@@ -70,6 +71,7 @@ final class GroupLookup {
                                         round.unavailable(progress, metadata.image()),
                                         status.committed(),
                                         entry,
+                                        topic -> MirrorConfigs.isMirrored(metadata.image(), topic),
                                         clock.nowMs())));
     }
 }

@@ -46,6 +46,7 @@ record GroupSnapshot(
      * @param emptySince when its last member left; null if it has members, or this gateway has
      *     never seen any
      * @param rebalances null if its coordinator has recorded none
+     * @param mirroredTopics those of its topics that are mirrored
      */
     record GroupEntry(
             Listed listed,
@@ -55,6 +56,7 @@ record GroupSnapshot(
             Map<TopicPartition, PartitionRates> paces,
             @Nullable Moment emptySince,
             @Nullable GroupRebalances rebalances,
+            Set<String> mirroredTopics,
             Moment at) {
 
         /** A group without members for this long counts as abandoned. */
@@ -67,6 +69,7 @@ record GroupSnapshot(
                 boolean isComplete,
                 @Nullable GroupEntry before,
                 @Nullable GroupRebalances rebalances,
+                Predicate<String> isMirrored,
                 Moment now) {
             Map<TopicPartition, PartitionRates> paces = new HashMap<>();
             for (Lag lag : lags) {
@@ -83,6 +86,11 @@ record GroupSnapshot(
                     paces,
                     emptySince(description, before, now),
                     rebalances,
+                    lags.stream()
+                            .map(lag -> lag.partition().topic())
+                            .distinct()
+                            .filter(isMirrored)
+                            .collect(Collectors.toUnmodifiableSet()),
                     now);
         }
 
@@ -99,7 +107,25 @@ record GroupSnapshot(
             List<Lag> kept =
                     lags.stream().filter(lag -> isKept.test(lag.partition().topic())).toList();
             return new GroupEntry(
-                    listed, description, kept, isComplete, paces, emptySince, rebalances, at);
+                    listed,
+                    description,
+                    kept,
+                    isComplete,
+                    paces,
+                    emptySince,
+                    rebalances,
+                    mirroredTopics,
+                    at);
+        }
+
+        /** Whether a mirror maintains offsets of the group, whose consumers run in the source. */
+        boolean isMirrored() {
+            return !mirroredTopics.isEmpty() && description != null && !description.hasHadMembers();
+        }
+
+        /** Without the lags that only the source's consumers can reduce. */
+        GroupEntry local() {
+            return isMirrored() ? withTopics(topic -> !mirroredTopics.contains(topic)) : this;
         }
 
         @Nullable Long emptySinceMs() {
@@ -137,6 +163,16 @@ record GroupSnapshot(
         boolean mayBeStuck(Lag lag) {
             PartitionRates pace = paces.get(lag.partition());
             return pace != null && pace.readPerS() == 0 && waitsForIdleMember(lag, pace);
+        }
+
+        /** A partition with unread records in which several commits were due, or null. */
+        @Nullable Lag stillPartition() {
+            return lags.stream()
+                    .filter(lag ->
+                            paces.get(lag.partition()) instanceof PartitionRates pace
+                                    && pace.isStill())
+                    .findFirst()
+                    .orElse(null);
         }
 
         private boolean waitsForIdleMember(Lag lag, PartitionRates pace) {
@@ -198,6 +234,7 @@ record GroupSnapshot(
             Map<String, List<Lag>> lags,
             Set<String> partlyMeasured,
             List<GroupRebalances> rebalances,
+            Predicate<String> isMirrored,
             Moment now) {
         Map<String, GroupRebalances> rebalancesOf = new HashMap<>();
         rebalances.forEach(each -> rebalancesOf.put(each.group(), each));
@@ -213,6 +250,7 @@ record GroupSnapshot(
                             status != null && !partlyMeasured.contains(each.group()),
                             before == null ? null : before.groups.get(each.group()),
                             rebalancesOf.get(each.group()),
+                            isMirrored,
                             now));
         }
         // Sorted by descending lag in seconds, or in records if the time is unknown. Abandoned
@@ -255,7 +293,8 @@ record GroupSnapshot(
                 lagging.lag().partition().partition(),
                 Long.toString(lagging.lag().records()),
                 Rounding.tenths(lagging.seconds()),
-                lagging.group().members());
+                lagging.group().members(),
+                lagging.group().isMirrored());
     }
 
     /** Whether every group was measured. A snapshot with time 0 is a placeholder for none. */

@@ -7,6 +7,7 @@ import io.taffrail.gateway.clusterclient.GroupAdmin.GroupStatus;
 import io.taffrail.gateway.clusterclient.GroupAdmin.Listed;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.GroupProgress;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -160,6 +161,9 @@ final class GroupSnapshots {
                                                     round.partlyMeasured(
                                                             progress, metadata.image()),
                                                     rebalances,
+                                                    topic ->
+                                                            MirrorConfigs.isMirrored(
+                                                                    metadata.image(), topic),
                                                     clock.now()));
                 });
     }

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the views of groups. Deterministic, without I/O. */
@@ -64,7 +65,8 @@ final class GroupViewBuilder {
                 description == null ? null : coordinator(description),
                 entry.isComplete() ? Long.toString(entry.records()) : null,
                 entry.isMeasured() ? Rounding.tenths(entry.seconds()) : null,
-                entry.lags().stream().map(lag -> lag.partition().topic()).distinct().toList());
+                entry.lags().stream().map(lag -> lag.partition().topic()).distinct().toList(),
+                entry.isMirrored());
     }
 
     private static @Nullable Integer coordinator(Description description) {
@@ -83,6 +85,7 @@ final class GroupViewBuilder {
             List<TopicPartition> unavailable,
             Map<TopicPartition, Long> committed,
             @Nullable GroupEntry entry,
+            Predicate<String> isMirrored,
             long nowMs) {
         Finding finding = entry == null ? null : GroupFindings.of(entry);
         Map<TopicPartition, String> owners = new HashMap<>();
@@ -131,7 +134,12 @@ final class GroupViewBuilder {
                 entry == null ? null : Rounding.tenths(entry.writtenPerS()),
                 entry != null && entry.isMeasured(),
                 unavailable.isEmpty(),
-                false);
+                false,
+                positions.stream()
+                        .map(Position::topic)
+                        .distinct()
+                        .filter(topic -> !group.hasHadMembers() && isMirrored.test(topic))
+                        .toList());
     }
 
     private static Position position(

@@ -22,6 +22,7 @@ public final class GroupViews {
      * @param coordinator the gateway, or null
      * @param lagRecords null when the group was not measured
      * @param lagSeconds the highest of all partitions; null when unknown
+     * @param mirrored whether a mirror maintains offsets of the group
      */
     public record Group(
             String group,
@@ -31,7 +32,8 @@ public final class GroupViews {
             @Nullable Integer coordinator,
             @Nullable String lagRecords,
             @Nullable Double lagSeconds,
-            List<String> topics) {}
+            List<String> topics,
+            boolean mirrored) {}
 
     /**
      * @param epoch null if the coordinator does not report it
@@ -44,6 +46,7 @@ public final class GroupViews {
      *     rates are unknown
      * @param complete false if a partition is unavailable
      * @param hasHiddenTopics whether partitions that the caller may not describe are omitted
+     * @param mirroredTopics the topics in which a mirror maintains the group's offsets
      */
     public record GroupDetail(
             String group,
@@ -59,7 +62,8 @@ public final class GroupViews {
             @Nullable Double writtenPerS,
             boolean measured,
             boolean complete,
-            boolean hasHiddenTopics) {}
+            boolean hasHiddenTopics,
+            List<String> mirroredTopics) {}
 
     /**
      * @param instanceId {@code group.instance.id}, or null

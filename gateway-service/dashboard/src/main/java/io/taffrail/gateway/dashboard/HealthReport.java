@@ -69,7 +69,7 @@ final class HealthReport {
         List<Problem> details = new ArrayList<>();
         int groups = 0;
         for (Finding finding : findings) {
-            boolean isGroupProblem = finding.impact().compareTo(Impact.QUEUE_LAG) >= 0;
+            boolean isGroupProblem = finding.impact().compareTo(Impact.QUEUE_PROBLEM) >= 0;
             groups += isGroupProblem && finding.needsAttention() ? 1 : 0;
             if (finding.needsAttention() && groups <= GROUPS_MAX) {
                 details.add(finding.since(times.sinceMs(finding.key())));

@@ -1,7 +1,9 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.dashboard.ClusterViews.Problem;
 import io.taffrail.gateway.mirror.MirroredTopic;
 import io.taffrail.kernel.mirror.MirrorStatus;
+import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +11,50 @@ import org.jspecify.annotations.Nullable;
 public final class MirrorViews {
 
     private MirrorViews() {}
+
+    /**
+     * @param addresses the bootstrap servers that the mirrors have reported
+     * @param total how many mirrored topics match, on all pages
+     */
+    public record MirrorPage(
+            List<Source> sources,
+            List<String> addresses,
+            List<Content> contents,
+            List<Problem> problems,
+            int total,
+            List<Topic> items) {}
+
+    /**
+     * How complete the copy of one kind of state is.
+     *
+     * @param state as in {@code taffrail mirror status}
+     * @param copiedUpToMs everything that the source had at this time is copied; or null
+     */
+    public record Content(
+            String name, String state, @Nullable Long copiedUpToMs, List<String> problems) {}
+
+    /**
+     * A cluster from which topics are or were mirrored.
+     *
+     * @param topics how many are still mirrored
+     * @param state the worst of theirs, or promoted if there are none
+     * @param reportedMs the time of their last report, or null
+     * @param lagRecords their sum
+     * @param lagSeconds their maximum
+     */
+    public record Source(
+            String clusterId,
+            int topics,
+            int promotedTopics,
+            String state,
+            @Nullable Long reportedMs,
+            @Nullable String lagRecords,
+            @Nullable Double lagSeconds) {}
+
+    /**
+     * @param problem that of its first partition with one
+     */
+    public record Topic(String name, int partitions, Mirror mirror, @Nullable String problem) {}
 
     /**
      * @param state the first that applies of unknown, stopped, problem, lagging, starting and

@@ -83,6 +83,10 @@ record PartitionRates(
         return last.atMs < busyUntilMs;
     }
 
+    boolean isStill() {
+        return last.atMs - stillSince.stopwatchMs() >= WINDOW_MS_MIN;
+    }
+
     boolean isStuck() {
         return last.atMs - stillSince.stopwatchMs() >= STUCK_MS;
     }

@@ -16,37 +16,56 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the queues whose oldest unfinished record exceeds their group's lag threshold. */
+/**
+ * Finds the queues that cannot write their dead letters or deliver their records, and those whose
+ * oldest unfinished record exceeds their group's lag threshold.
+ */
 public final class QueueAlerts {
 
     private static final String TYPE = "queue_lag";
+    private static final String PROBLEM = "queue_problem";
     private static final long WAIT_MS = 1_000;
+
+    /** A measurement queries every queue, so without thresholds it is repeated only this often. */
+    private static final long PROBLEMS_AGE_MS = 5_000;
+
     private static final Observation UNKNOWN =
-            new Observation(List.of(), alert -> !alert.type().equals(TYPE));
+            new Observation(List.of(), alert -> !alert.id().startsWith("queue"));
 
     private record Check(
             WorkQueue.Listed queue,
-            long thresholdMs,
+            @Nullable Long thresholdMs,
             CompletableFuture<CallResult<List<QueueResult>>> counts) {}
 
     private final WorkQueue.Directory queues;
+    private final Predicate<WorkQueue.Listed> isMirrored;
     private final Access access;
     private final Supplier<LagThresholds> thresholds;
     private final Clock clock;
     private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
+    private long startedMs;
     private volatile Observation last = UNKNOWN;
 
+    /**
+     * @param isMirrored whether a queue's workers run in the source of a mirror
+     */
     public QueueAlerts(
             WorkQueue.Directory queues,
+            Predicate<WorkQueue.Listed> isMirrored,
             Access access,
             Supplier<LagThresholds> thresholds,
             Clock clock) {
         this.queues = queues;
+        this.isMirrored = isMirrored;
         this.access = access;
         this.thresholds = thresholds;
         this.clock = clock;
+        this.startedMs = clock.stopwatchMs() - PROBLEMS_AGE_MS;
     }
 
     /**
@@ -54,7 +73,11 @@ public final class QueueAlerts {
      * delay the alert about their broker. Used by one thread.
      */
     public Observation observe() {
-        if (round.isDone()) {
+        long nowMs = clock.stopwatchMs();
+        boolean isDue =
+                !thresholds.get().msByGroup().isEmpty() || nowMs - startedMs >= PROBLEMS_AGE_MS;
+        if (round.isDone() && isDue) {
+            startedMs = nowMs;
             round = CompletableFuture.runAsync(() -> last = measure(), Thread::startVirtualThread);
         }
         var _ = round.copy().completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS).join();
@@ -64,32 +87,62 @@ public final class QueueAlerts {
     private Observation measure() {
         List<Alert> present = new ArrayList<>();
         LagThresholds current = thresholds.get();
-        if (current.msByGroup().isEmpty()) {
-            return new Observation(present, _ -> true);
-        }
         if (!(queues.list(access).join()
                 instanceof CallResult.Success<List<WorkQueue.Listed>>(var all))) {
             return UNKNOWN;
         }
         // Sent concurrently, because each request for an offline partition takes seconds.
         List<Check> checks = new ArrayList<>();
-        for (WorkQueue.Listed queue : all) {
-            Long thresholdMs = current.ms(queue.group());
-            if (thresholdMs != null) {
-                checks.add(
-                        new Check(
-                                queue,
-                                thresholdMs,
-                                queues.of(queue.topic(), queue.group(), access).counts()));
-            }
+        for (WorkQueue.Listed queue : all.stream().filter(isMirrored.negate()).toList()) {
+            checks.add(
+                    new Check(
+                            queue,
+                            current.ms(queue.group()),
+                            queues.of(queue.topic(), queue.group(), access).counts()));
         }
         Set<String> unmeasured = new HashSet<>();
         for (Check each : checks) {
-            if (!check(each.queue, each.thresholdMs, each.counts.join(), present)) {
+            CallResult<List<QueueResult>> counts = each.counts.join();
+            if (!checkProblem(each.queue, counts, present)) {
+                unmeasured.add(problemId(each.queue));
+            }
+            if (each.thresholdMs != null && !check(each.queue, each.thresholdMs, counts, present)) {
                 unmeasured.add(id(each.queue));
             }
         }
         return new Observation(present, alert -> !unmeasured.contains(alert.id()));
+    }
+
+    /** Returns whether all partitions were measured. */
+    private static boolean checkProblem(
+            WorkQueue.Listed queue, CallResult<List<QueueResult>> response, List<Alert> present) {
+        if (!(response instanceof CallResult.Success<List<QueueResult>>(var partitions))) {
+            return false;
+        }
+        List<QueueCounts> known =
+                partitions.stream().flatMap(each -> Stream.ofNullable(each.counts())).toList();
+        long letters = known.stream().mapToLong(QueueCounts::deadLettering).sum();
+        known.stream()
+                .flatMap(each -> Stream.ofNullable(each.problem()))
+                .findFirst()
+                .ifPresent(problem ->
+                        present.add(
+                                new Alert(
+                                        problemId(queue),
+                                        PROBLEM,
+                                        Alert.WARNING,
+                                        queue.group(),
+                                        "Queue %s on %s cannot finish records"
+                                                .formatted(queue.group(), queue.topic()),
+                                        letters == 0
+                                                ? "Its workers may not receive them."
+                                                : "Dead letters that are not written: "
+                                                        + letters
+                                                        + ".",
+                                        "Remove the cause, and it continues: " + problem + ".")));
+        return partitions.stream()
+                .allMatch(each ->
+                        each.counts() != null || each.hasFailedWith(ErrorCode.GROUP_ID_NOT_FOUND));
     }
 
     /** Returns whether all partitions were measured. */
@@ -133,6 +186,10 @@ public final class QueueAlerts {
                                     : "Start or add workers, or resume the queue if it is paused."));
         }
         return isComplete;
+    }
+
+    private static String problemId(WorkQueue.Listed queue) {
+        return "queue-problem/" + queue.topic() + "/" + queue.group();
     }
 
     private static String id(WorkQueue.Listed queue) {

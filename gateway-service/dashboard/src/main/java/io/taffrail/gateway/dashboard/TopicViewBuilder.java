@@ -68,7 +68,7 @@ record TopicViewBuilder(
             case NAME -> Comparator.comparing(TopicImage::name);
             case PARTITIONS -> Comparator.comparingInt(topic -> topic.partitions().size());
             case REPLICAS -> Comparator.comparingInt(ImageTally::fewestReplicas);
-            case SIZE -> Comparator.comparingLong(topic -> sample(topic).sizeBytes());
+            case SIZE -> Comparator.comparingLong(this::totalBytes);
             case RECORDS -> Comparator.comparingDouble(topic -> sample(topic).recordsInPerS());
             case BYTES -> Comparator.comparingDouble(topic -> sample(topic).bytesInPerS());
             case LAG -> Comparator.comparingDouble(this::lagSeconds);
@@ -83,6 +83,11 @@ record TopicViewBuilder(
         }
         Double seconds = lag.seconds();
         return seconds == null ? 0 : seconds;
+    }
+
+    private long totalBytes(TopicImage topic) {
+        Long remote = remoteBytes(topic, topic.partitions());
+        return sample(topic).sizeBytes() + (remote == null ? 0 : remote);
     }
 
     private TopicSample sample(TopicImage topic) {

@@ -32,6 +32,7 @@ public record Update(String type, JsonNode data) {
                     Channel.Topic _,
                     Channel.Groups _,
                     Channel.Group _,
+                    Channel.Mirror _,
                     Channel.Transactions _,
                     Channel.Series _ ->
                     patch(before, after);

@@ -51,7 +51,11 @@ public final class ViewPermissions {
                     "a browser token is valid for records, not for the dashboard");
         }
         return switch (channel) {
-            case Channel.Overview _, Channel.Nodes _, Channel.Broker _, Channel.Events _ ->
+            case Channel.Overview _,
+                    Channel.Nodes _,
+                    Channel.Broker _,
+                    Channel.Events _,
+                    Channel.Mirror _ ->
                     caller.rejectionOnCluster(Operation.DESCRIBE);
             case Channel.Topics _, Channel.Groups _, Channel.Transactions _ ->
                     caller.authenticationError();
@@ -81,6 +85,7 @@ public final class ViewPermissions {
                     Channel.Topic _,
                     Channel.Groups _,
                     Channel.Group _,
+                    Channel.Mirror _,
                     Channel.Transactions _ ->
                     true;
         };
@@ -260,6 +265,9 @@ public final class ViewPermissions {
                         all.writtenPerS(),
                         seesAll && all.measured(),
                         all.complete(),
-                        !seesAll);
+                        !seesAll,
+                        all.mirroredTopics().stream()
+                                .filter(topic -> mayDescribeTopic(access, topic))
+                                .toList());
     }
 }

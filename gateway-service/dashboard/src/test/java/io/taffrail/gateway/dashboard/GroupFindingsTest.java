@@ -32,6 +32,8 @@ class GroupFindingsTest {
     private long nowMs = 1_000_000;
     private long stopwatchMs = -5_000_000;
     private @Nullable GroupEntry entry;
+    private String protocolType = "consumer";
+    private Set<String> mirrored = Set.of();
 
     @Test
     void stepsOfTheClockChangeNoRate() {
@@ -70,6 +72,35 @@ class GroupFindingsTest {
         assertThat(problem().what()).isEqualTo("Group billing is 5 min behind and catching up");
         assertThat(problem().advice())
                 .isEqualTo("No action is needed while the lag is decreasing.");
+    }
+
+    @Test
+    void aGroupDoesNotCatchUpWhileOnePartitionStandsStill() {
+        for (int i = 0; i < 4; i++) {
+            snapshot(1, lag(ONE, 3_000L * i, 9_000, 1), lag(OTHER, 77, 90, 30));
+        }
+        assertThat(problem().what()).isEqualTo("Group billing is 30 s behind");
+        assertThat(problem().advice()).startsWith("It has not committed in orders-1");
+    }
+
+    @Test
+    void aMirroredGroupLacksConsumersOnlyForItsOtherTopics() {
+        mirrored = Set.of("orders");
+        protocolType = "";
+        snapshot(0, lag(ONE, 100, 400, 30));
+        assertThat(finding()).isNull();
+        assertThat(ClusterAlerts.lag(entry.local(), LagThresholds.parse(List.of("*=1s"))))
+                .isEmpty();
+
+        snapshot(0, lag(ONE, 100, 400, 30), lag(new TopicPartition("promoted", 0), 0, 7, 30));
+        assertThat(problem().effect()).startsWith("7 records unconsumed");
+    }
+
+    @Test
+    void aGroupThatHasReadAMirroredTopicHereMayRunInTheSource() {
+        mirrored = Set.of("orders");
+        snapshot(0, lag(ONE, 100, 400, 30));
+        assertThat(problem().advice()).contains("only if they do not run in the source");
     }
 
     @Test
@@ -243,7 +274,7 @@ class GroupFindingsTest {
                         "billing",
                         members == 0 ? "Empty" : "Stable",
                         "classic",
-                        "consumer",
+                        protocolType,
                         "range",
                         1000,
                         -1,
@@ -260,6 +291,7 @@ class GroupFindingsTest {
                 true,
                 entry,
                 rebalances,
+                mirrored::contains,
                 new Moment(nowMs, stopwatchMs));
     }
 

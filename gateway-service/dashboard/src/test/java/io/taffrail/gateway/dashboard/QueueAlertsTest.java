@@ -37,6 +37,7 @@ class QueueAlertsTest {
         var alerts =
                 new QueueAlerts(
                         directory,
+                        _ -> false,
                         Access.unrestricted(Caller.anonymous("")),
                         () -> LagThresholds.parse(List.of("*=1s")),
                         Clock.system());

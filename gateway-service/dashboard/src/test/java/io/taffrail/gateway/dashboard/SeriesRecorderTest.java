@@ -25,6 +25,7 @@ class SeriesRecorderTest {
                                 Map.of(),
                                 Set.of(),
                                 List.of(),
+                                _ -> false,
                                 new Moment(1_000, 0)));
         store.end();
     }

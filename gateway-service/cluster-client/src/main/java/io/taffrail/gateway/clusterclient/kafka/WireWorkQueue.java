@@ -281,18 +281,45 @@ final class WireWorkQueue implements WorkQueue {
      * this fails, it can run their records once more.
      */
     private CompletableFuture<?> skipDeadLetters() {
+        return CompletableFuture.allOf(
+                deadLetterTopics().stream()
+                        .map(topic -> letters(topic.name()).skipToEnd(topic))
+                        .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** The existing topics that a redrive reads. */
+    private List<TopicImage> deadLetterTopics() {
         String own =
                 ShareConfigs.value(
                         EffectiveConfigs.ofCluster(requests.image()),
                         group,
                         ShareConfigs.DEAD_LETTER_TOPIC);
-        return CompletableFuture.allOf(
-                Stream.of(own, defaultDeadLetterTopic())
-                        .distinct()
-                        .map(requests.image()::topic)
-                        .filter(Objects::nonNull)
-                        .map(topic -> letters(topic.name()).skipToEnd(topic))
-                        .toArray(CompletableFuture<?>[]::new));
+        return Stream.of(own, defaultDeadLetterTopic())
+                .distinct()
+                .map(requests.image()::topic)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    @Override
+    public CompletableFuture<Long> waitingDeadLetters(long written) {
+        CompletableFuture<Long> unread = CompletableFuture.completedFuture(0L);
+        for (TopicImage topic : written == 0 ? List.<TopicImage>of() : deadLetterTopics()) {
+            unread =
+                    unread.thenCombine(
+                            letters(topic.name()).toAll(topic, Action.DESCRIBE, -1),
+                            (sum, partitions) ->
+                                    sum
+                                            + partitions.stream()
+                                                    .mapToLong(each ->
+                                                            each.counts()
+                                                                            instanceof
+                                                                            QueueCounts counts
+                                                                    ? counts.lag()
+                                                                    : written)
+                                                    .sum());
+        }
+        return unread.thenApply(sum -> Math.min(sum, written));
     }
 
     private CompletableFuture<?> skipToEnd(TopicImage topic) {

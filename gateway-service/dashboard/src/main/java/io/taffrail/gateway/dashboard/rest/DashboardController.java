@@ -8,6 +8,7 @@ import io.taffrail.gateway.dashboard.ClusterViews.Overview;
 import io.taffrail.gateway.dashboard.EventViews.EventPage;
 import io.taffrail.gateway.dashboard.GroupViews.GroupDetail;
 import io.taffrail.gateway.dashboard.GroupViews.GroupPage;
+import io.taffrail.gateway.dashboard.MirrorViews.MirrorPage;
 import io.taffrail.gateway.dashboard.TopicPageViews.TopicDetail;
 import io.taffrail.gateway.dashboard.TopicPageViews.TopicPage;
 import io.taffrail.gateway.dashboard.TransactionViews.TransactionPage;
@@ -75,6 +76,12 @@ public final class DashboardController {
     @GetMapping("/groups/{group}")
     GroupDetail group(@PathVariable("group") String group) {
         return views.get(new Channel.Group(group), GroupDetail.class);
+    }
+
+    /** The sources of the mirrored topics, and a page of those topics with their lags. */
+    @GetMapping("/mirror")
+    MirrorPage mirror(HttpServletRequest request) {
+        return views.get(Channel.parse("mirror", request::getParameter), MirrorPage.class);
     }
 
     /** Open transactions, and the records that they block. */

@@ -121,10 +121,12 @@ public final class SampleController {
                 topic);
     }
 
-    /** How many records a topic has. */
+    /** How many records a topic has. With exact=false, only offsets are looked up. */
     @GetMapping("/topics/{topic}/count")
-    RecordCount recordCount(@PathVariable("topic") String topic) {
-        return query(() -> volumes.total(topic).get(WAIT_S_MAX, TimeUnit.SECONDS), topic);
+    RecordCount recordCount(
+            @PathVariable("topic") String topic,
+            @RequestParam(name = "exact", defaultValue = "true") boolean mayRead) {
+        return query(() -> volumes.total(topic, mayRead).get(WAIT_S_MAX, TimeUnit.SECONDS), topic);
     }
 
     private static void requireWithin(String name, int number, int max) {

@@ -48,8 +48,7 @@ public final class VolumeCounter {
      * @param unknown partitions without a response, which are not counted
      * @param exact false if the counts are differences of offsets, which include transaction
      *     markers, and aborted and compacted records
-     * @param estimated true if some records are only in object storage. Each block of those counts
-     *     in the interval of its newest record
+     * @param estimated true if some records are only in object storage. See {@link BlockSpread}
      */
     public record Volume(
             long fromMs,
@@ -66,8 +65,12 @@ public final class VolumeCounter {
      */
     public record RecordCount(long records, List<Integer> unknown, boolean exact) {}
 
-    /** Counts all records of a topic, regardless of their timestamps. */
-    public CompletableFuture<CallResult<RecordCount>> total(String name) {
+    /**
+     * Counts all records of a topic, regardless of their timestamps.
+     *
+     * @param mayRead whether batches may be read for an exact count
+     */
+    public CompletableFuture<CallResult<RecordCount>> total(String name, boolean mayRead) {
         TopicImage topic = metadata.image().topic(name);
         if (topic == null) {
             return unknownTopic(name);
@@ -75,7 +78,7 @@ public final class VolumeCounter {
         List<TopicPartition> partitions = partitionsOf(topic);
         return reader.offsets(partitions, PartitionReader.EARLIEST)
                 .thenCombine(reader.offsets(partitions, PartitionReader.LATEST), List::of)
-                .thenCompose(borders -> volume(0, 0, partitions, borders))
+                .thenCompose(borders -> volume(0, 0, partitions, borders, mayRead))
                 .thenApply(all ->
                         CallResult.of(
                                 new RecordCount(
@@ -123,7 +126,8 @@ public final class VolumeCounter {
                                 fromMs,
                                 bucketMs,
                                 partitions,
-                                borders.stream().map(CompletableFuture::join).toList()))
+                                borders.stream().map(CompletableFuture::join).toList(),
+                                true))
                 .thenApply(CallResult::of);
     }
 
@@ -131,7 +135,8 @@ public final class VolumeCounter {
             long fromMs,
             long bucketMs,
             List<TopicPartition> partitions,
-            List<Map<TopicPartition, CallResult<Long>>> borders) {
+            List<Map<TopicPartition, CallResult<Long>>> borders,
+            boolean mayRead) {
         long[] records = new long[borders.size() - 1];
         Set<Integer> unknown = new TreeSet<>();
         Map<TopicPartition, long[]> known = new HashMap<>();
@@ -150,20 +155,22 @@ public final class VolumeCounter {
                 continue;
             }
             known.put(partition, offsets);
-            for (int bucket = 0; bucket < records.length; bucket++) {
-                // A later offset may be lower if a different leader responded.
-                records[bucket] += Math.max(0, offsets[bucket + 1] - offsets[bucket]);
-            }
         }
         return LocalStarts.of(reader, metadata.image(), known.keySet())
                 .thenCompose(starts -> {
+                    known.forEach((partition, offsets) -> {
+                        long[] own =
+                                BlockSpread.counts(
+                                        offsets, offset -> starts.isRemote(partition, offset));
+                        Arrays.setAll(records, bucket -> records[bucket] + own[bucket]);
+                    });
                     boolean isRemote =
                             known.entrySet().stream()
                                     .anyMatch(each ->
                                             starts.isRemote(each.getKey(), each.getValue()[0]));
                     long[] counted = new long[records.length];
                     CompletableFuture<Boolean> isExact =
-                            isRemote || Arrays.stream(records).sum() > EXACT_OFFSETS_MAX
+                            !mayRead || isRemote || Arrays.stream(records).sum() > EXACT_OFFSETS_MAX
                                     ? CompletableFuture.completedFuture(false)
                                     : new BatchCount(reader.of(Isolation.COMMITTED), known, counted)
                                             .run();

@@ -18,6 +18,7 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -26,6 +27,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Effect;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.Plan;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,8 @@ public final class QueueAdministration {
 
     /** No topic can have this name. */
     private static final String ALL_TOPICS = "*";
+
+    private static final String WAITING = "dead_letters_waiting";
 
     private static final long METADATA_WAIT_MS = 5_000;
 
@@ -112,11 +117,21 @@ public final class QueueAdministration {
                 found.stream()
                         .map(each -> queue(call, each.topic(), each.group()).counts())
                         .toList();
-        List<Object> queues = new ArrayList<>();
+        List<Map<String, @Nullable Object>> queues = new ArrayList<>();
+        List<CompletableFuture<?>> waiting = new ArrayList<>();
         for (int i = 0; i < found.size(); i++) {
             WorkQueue.Listed each = found.get(i);
-            queues.add(summary(each.topic(), each.group(), orProblem(counts.get(i).join())));
+            var json = summary(each.topic(), each.group(), orProblem(counts.get(i).join()));
+            json.put(WAITING, null);
+            if (json.get("dead_lettered") instanceof Long written) {
+                waiting.add(
+                        queue(call, each.topic(), each.group())
+                                .waitingDeadLetters(written)
+                                .thenAccept(count -> json.put(WAITING, count)));
+            }
+            queues.add(json);
         }
+        waiting.forEach(CompletableFuture::join);
         send(call, 200, Map.of("queues", queues));
     }
 
@@ -133,6 +148,7 @@ public final class QueueAdministration {
         var creation = new QueueCreation(services, call.caller().now().caller());
         if (!requested.isEmpty()) {
             call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, group);
+            requireNotMirrored(services.metadata().image(), topic, group);
         }
         ConfigResource resource = ConfigResource.group(group);
         Map<String, String> before = services.metadata().image().configs(resource);
@@ -277,7 +293,21 @@ public final class QueueAdministration {
 
     private Plan deletionPlan(HttpCall call, TopicImage topic, String group) {
         return new Plan("delete_queue", List.of(target(topic, group)))
-                .withEffects(() -> List.of(deletion(call, "queue " + group, topic.name(), group)));
+                .withEffects(() -> deletion(call, "queue " + group, topic.name(), group));
+    }
+
+    public List<Effect> deletion(HttpCall call, String reader, String topic, String group) {
+        Effect loss = lostProgress(call, reader, topic, group);
+        return MirrorConfigs.isCopiedQueue(services.metadata().image(), topic, group)
+                ? List.of(loss, MirroredChanges.ofDeletion("The " + reader))
+                : List.of(loss);
+    }
+
+    /** Rejects a change of a queue or webhook that its mirror would undo. */
+    public static void requireNotMirrored(MetadataImage image, String topic, String group) {
+        if (MirrorConfigs.isCopiedQueue(image, topic, group)) {
+            throw new ProblemException(Problem.badRequest(MirroredChanges.ofQueue(group)));
+        }
     }
 
     private void requireNoMembers(HttpCall call, String topic, String group) {
@@ -290,7 +320,7 @@ public final class QueueAdministration {
     }
 
     /** The effect of deleting the group's progress, with its unfinished records. */
-    public Effect deletion(HttpCall call, String reader, String topic, String group) {
+    private Effect lostProgress(HttpCall call, String reader, String topic, String group) {
         List<@Nullable Long> unfinished = new ArrayList<>();
         for (QueueResult each : orProblem(queue(call, topic, group).counts().join())) {
             QueueCounts counts = each.counts();

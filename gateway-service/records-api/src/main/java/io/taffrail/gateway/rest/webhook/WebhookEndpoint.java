@@ -146,6 +146,7 @@ public final class WebhookEndpoint {
         authorize(call, id, Operation.READ);
         var _ = orProblem(services.metadata().topic(id.topic()));
         orProblem(QueueStateTopic.unsupported(services.metadata().image()));
+        QueueAdministration.requireNotMirrored(services.metadata().image(), id.topic(), id.group());
         Webhook before = find(id);
         Put put =
                 QueueEndpoint.body(
@@ -279,6 +280,7 @@ public final class WebhookEndpoint {
     private void rotate(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
         authorize(call, id, Operation.READ);
         Webhook before = existing(id);
+        QueueAdministration.requireNotMirrored(services.metadata().image(), id.topic(), id.group());
         List<Secret> secrets =
                 QueueEndpoint.body(
                         bodies, call, RotateRequest.class, request -> rotated(before, request));
@@ -323,7 +325,7 @@ public final class WebhookEndpoint {
         var queues = new QueueAdministration(services);
         String name = "webhook " + id.name();
         return new Plan("delete_webhook", List.of(target(id, webhook)))
-                .withEffects(() -> List.of(queues.deletion(call, name, id.topic(), id.group())));
+                .withEffects(() -> queues.deletion(call, name, id.topic(), id.group()));
     }
 
     /** The route table checks only the permission on the topic. */
