@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { asCurl } from "../src/api/admin";
 import { type Queue, redrive } from "../src/api/queues";
-import { upTo } from "../src/pages/queues/countColumns";
+import { upTo } from "../src/format/numbers";
 import { redriveSummary, stateOf } from "../src/pages/queues/queueState";
 
 const empty: Queue = {

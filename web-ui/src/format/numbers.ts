@@ -77,3 +77,7 @@ export function compareLong(left: string | null | undefined, right: string | nul
   const difference = BigInt(left) - BigInt(right);
   return difference < 0n ? -1 : difference > 0n ? 1 : 0;
 }
+
+/** For a count that can include other entries than the records that it stands for. */
+export const upTo = (limit: number | null | undefined): string =>
+  limit == null || limit === 0 ? grouped(limit) : `up to ${grouped(limit)}`;

@@ -109,7 +109,7 @@ const TOPIC_COLUMNS: Column<MirrorTopic>[] = [
 export function Mirror() {
   const page = useLive<MirrorPage>("mirror", { q: "", offset: 0, limit: PAGE_ROWS });
   if (page.data === undefined) return <Pending of={page} rows={8} />;
-  const { sources, addresses = [], contents = [], problems, total } = page.data;
+  const { sources, addresses, contents, problems, total } = page.data;
   return (
     <>
       <PageHead title="Mirror">{addresses.length > 0 && `from ${addresses.join("; ")}`}</PageHead>

@@ -1,6 +1,6 @@
 import type { QueueCounts } from "../../api/queues";
 import type { Column } from "../../design/Table";
-import { grouped } from "../../format/numbers";
+import { grouped, upTo } from "../../format/numbers";
 import { duration } from "../../format/times";
 
 const count = (key: keyof QueueCounts, title: string, hint: string): Column<QueueCounts> => ({
@@ -11,10 +11,6 @@ const count = (key: keyof QueueCounts, title: string, hint: string): Column<Queu
   numeric: true,
   cell: (row) => grouped(row[key]),
 });
-
-/** For a count that can include other entries than the records that it stands for. */
-export const upTo = (limit: number | null | undefined): string =>
-  limit == null || limit === 0 ? grouped(limit) : `up to ${grouped(limit)}`;
 
 const limit = (key: keyof QueueCounts, title: string, hint: string): Column<QueueCounts> => ({
   ...count(key, title, `${hint}; the count includes transaction markers and compacted records`),

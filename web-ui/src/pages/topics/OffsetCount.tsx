@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { Topic } from "../../api/types";
 import { readOffsetCount } from "../../api/volume";
-import { grouped } from "../../format/numbers";
+import { upTo } from "../../format/numbers";
 
 /** A count opens the topic's logs, so rows that only scroll past request none. */
 const IN_SIGHT_MS = 300;
@@ -26,5 +26,5 @@ export function OffsetCount({ topic }: { topic: Topic }) {
     retry: false,
   });
   if (isEmpty) return <span className="soft">0</span>;
-  return data === undefined || data.unknown.length > 0 || topic.offline > 0 ? "–" : grouped(data.records);
+  return data === undefined || data.unknown.length > 0 || topic.offline > 0 ? "–" : upTo(data.records);
 }

@@ -33,7 +33,7 @@ const COLUMNS: Column<Topic>[] = [
   {
     key: "name",
     title: "Topic",
-    width: "minmax(200px, 2.4fr)",
+    width: "minmax(220px, 3fr)",
     sortable: true,
     cell: (topic) => (
       <span className={styles.name}>
@@ -51,7 +51,7 @@ const COLUMNS: Column<Topic>[] = [
   {
     key: "partitions",
     title: "Partitions",
-    width: "92px",
+    width: "80px",
     numeric: true,
     sortable: true,
     cell: (topic) => topic.partitions,
@@ -60,7 +60,7 @@ const COLUMNS: Column<Topic>[] = [
     key: "replicas",
     title: "Replicas",
     hint: "with one replica, the loss of a broker stops the topic",
-    width: "84px",
+    width: "74px",
     numeric: true,
     sortable: true,
     cell: (topic) => topic.replicationFactor,
@@ -85,7 +85,7 @@ const COLUMNS: Column<Topic>[] = [
     key: "count",
     title: "Records",
     hint: "an upper limit: offsets, which include transaction markers and aborted and compacted records",
-    width: "104px",
+    width: "124px",
     numeric: true,
     cell: (topic) => <OffsetCount key={topic.id} topic={topic} />,
   },
@@ -106,7 +106,7 @@ const COLUMNS: Column<Topic>[] = [
     key: "retention",
     title: "Retention",
     hint: "retention.ms",
-    width: "84px",
+    width: "72px",
     numeric: true,
     cell: (topic) => <span className="soft">{duration(topic.retentionMs)}</span>,
   },
@@ -114,7 +114,7 @@ const COLUMNS: Column<Topic>[] = [
     key: "lag",
     title: "Highest lag",
     hint: "consumer group with the highest lag",
-    width: "minmax(150px, 1.1fr)",
+    width: "minmax(140px, 0.8fr)",
     numeric: true,
     sortable: true,
     cell: (topic) =>
