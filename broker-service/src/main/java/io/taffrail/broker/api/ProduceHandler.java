@@ -13,11 +13,15 @@ import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.broker.storage.validation.BatchOrder;
 import io.taffrail.broker.storage.validation.RecordErrorLimit;
 import io.taffrail.broker.storage.validation.RecordFault;
+import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.api.WireIds;
@@ -130,7 +134,8 @@ final class ProduceHandler implements ApiHandler {
             operation.reject(partitionResponse, notHere);
             return;
         }
-        if (records != null && RestoredRecords.areIn(request)) {
+        boolean hasCopiedKeys = RestoredRecords.areIn(request) && takesCopiedKeys(partition);
+        if (records != null && RestoredRecords.areIn(request) && !hasCopiedKeys) {
             restore(exchange, operation, partitionResponse, partition, records);
             return;
         }
@@ -154,7 +159,7 @@ final class ProduceHandler implements ApiHandler {
             return;
         }
         boolean isFromMirror =
-                partition.id().topic().equals(MirrorStatus.TOPIC)
+                (hasCopiedKeys || partition.id().topic().equals(MirrorStatus.TOPIC))
                         && exchange.access().isUnlimited();
         Rejection writeRejection =
                 isFromMirror ? null : partitions.writeRejection(partition, exchange::isFromNode);
@@ -201,6 +206,16 @@ final class ProduceHandler implements ApiHandler {
                                         records)
                                 : null,
                         exchange.asWriteSource()));
+    }
+
+    /** A mirror appends the source's idempotency keys to the cluster's own. */
+    private boolean takesCopiedKeys(Partition partition) {
+        MetadataImage image = images.get();
+        return partition.id().topic().equals(IdempotencyTopic.NAME)
+                && image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.STANDBYS
+                && image.topic(partition.id().topicId()) != null
+                && !image.configs(ConfigResource.topic(IdempotencyTopic.NAME))
+                        .containsKey(BackupConfigs.IN_PROGRESS);
     }
 
     /** The records are not validated, so only a super user may send them. */

@@ -10,8 +10,12 @@ import io.taffrail.broker.queue.state.Totals;
 import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.broker.tier.RemoteStorageException;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.UnreadableMetadata;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.QueueResult;
@@ -55,6 +59,7 @@ final class Queue {
     private Totals reportedTotals;
 
     private long fetchedMs;
+    private long importedVersion;
     private long downloadingSinceMs = NEVER;
 
     /** Why the last scan could not get its records from object storage. */
@@ -411,14 +416,46 @@ final class Queue {
                                     view.startOffset(),
                                     view.highWatermark()));
         }
+        return replace(
+                Snapshot.startingAt(
+                        Math.max(offset, view.startOffset()),
+                        view.log().leaderEpochs(),
+                        ports.clock().nowMs()));
+    }
+
+    /**
+     * Takes the state that the queue has in the source of its topic. The promotion fences this, as
+     * it does the mirror's records.
+     *
+     * @param version orders the snapshots of several mirrors
+     */
+    QueueResult importState(byte[] snapshot, long version) {
+        MetadataImage image = queues.image();
+        if (image.featureLevel(RulesLevels.FEATURE) < RulesLevels.STANDBYS
+                || !MirrorConfigs.isMirrored(image, partition.id().topic())) {
+            return QueueResult.failed(
+                    ErrorCode.OFFSET_NOT_AVAILABLE,
+                    "%s is not mirrored at %s level %d, so its queues cannot be replaced"
+                            .formatted(partition.id(), RulesLevels.FEATURE, RulesLevels.STANDBYS));
+        }
+        if (version < importedVersion) {
+            return QueueResult.failed(
+                    ErrorCode.OFFSET_NOT_AVAILABLE,
+                    "another mirror has copied a later state: read the source again");
+        }
+        try {
+            Snapshot stored = Snapshot.of(snapshot);
+            importedVersion = version;
+            return replace(stored);
+        } catch (UnreadableMetadata e) {
+            return QueueResult.failed(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private QueueResult replace(Snapshot next) {
         remoteFailure = null;
         state.close();
-        state =
-                restored(
-                        Snapshot.startingAt(
-                                Math.max(offset, view.startOffset()),
-                                view.log().leaderEpochs(),
-                                ports.clock().nowMs()));
+        state = restored(next);
         reportedTotals = state.totals();
         writes.onChange();
         return QueueResult.DONE;

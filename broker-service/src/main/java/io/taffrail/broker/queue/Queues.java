@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -205,18 +206,19 @@ public final class Queues {
         Rejection unsupported = QueueStateTopic.unsupported(image());
         Rejection rejection = unsupported != null ? unsupported : command.rejection();
         List<CompletableFuture<QueueResult>> results =
-                command.items().stream()
-                        .map(item ->
+                IntStream.range(0, command.items().size())
+                        .mapToObj(index ->
                                 rejection != null
                                         ? CompletableFuture.completedFuture(
                                                 QueueResult.failed(rejection))
-                                        : execute(command, item))
+                                        : execute(command, index))
                         .toList();
         return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> results.stream().map(CompletableFuture::join).toList());
     }
 
-    private CompletableFuture<QueueResult> execute(QueueCommand command, Item item) {
+    private CompletableFuture<QueueResult> execute(QueueCommand command, int index) {
+        Item item = command.items().get(index);
         var key = new QueueKey(command.group(), command.topicId(), item.partition());
         return switch (command.action()) {
             case DESCRIBE ->
@@ -226,6 +228,13 @@ public final class Queues {
                             queue -> new QueueResult(null, false, queue.counts()));
             case CREATE -> create(key, item.offset());
             case RESET -> change(key, Creation.EARLIEST, queue -> queue.reset(item.offset()));
+            case IMPORT ->
+                    change(
+                            key,
+                            Creation.NONE,
+                            queue ->
+                                    queue.importState(
+                                            command.snapshots().get(index), item.token()));
             case DELETE -> delete(key);
             case REDRIVE ->
                     change(key, Creation.NONE, queue -> queue.deadLetters.redrive(item.offset()));

@@ -21,6 +21,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,10 +35,14 @@ final class BackupRules {
 
     private BackupRules() {}
 
-    /** Existing users keep their passwords, so that a restore cannot lock out its operator. */
+    /**
+     * Existing users keep their passwords, so that a restore cannot lock out its operator. A mirror
+     * replaces a user's passwords by deleting them first.
+     */
     static Decision<MetadataEvent, CommandReply> importMetadata(
             MetadataImage image, ImportMetadata command) {
         List<MetadataEvent> events = new ArrayList<>();
+        Set<String> replaced = new HashSet<>();
         for (MetadataEvent event : command.events()) {
             boolean isOfGroup =
                     event instanceof ConfigChanged changed
@@ -49,7 +54,13 @@ final class BackupRules {
                                 "%s cannot be imported: only access control and group settings can",
                                 event.getClass().getSimpleName()));
             }
+            if (event instanceof CredentialChanged changed
+                    && changed.credential() == null
+                    && MirrorRules.areEnabled(image)) {
+                replaced.add(changed.user());
+            }
             if (!(event instanceof CredentialChanged changed)
+                    || replaced.contains(changed.user())
                     || image.access().credentials(changed.user()).isEmpty()) {
                 events.add(event);
             }

@@ -58,19 +58,22 @@ final class ConfigRules {
                 after.put(key, value);
             }
         });
+        boolean isOfGroup = command.resource().type() == ConfigResource.Type.GROUP;
+        if (isOfGroup && MirrorRules.areEnabled(image)) {
+            after.remove(MirrorConfigs.SOURCE);
+        }
         for (ConfigEdit edit : command.edits()) {
             Optional<Rejection> rejection = apply(command.resource(), edit, after);
             if (rejection.isPresent()) {
                 return Decision.unchanged(new Rejected(rejection.get()));
             }
         }
-        // Some tools delete undeclared settings, but this one keeps a mirror from copying ACLs.
-        String source = before.get(MirrorConfigs.SOURCE);
-        if (source != null && command.resource().type() == ConfigResource.Type.TOPIC) {
-            after.putIfAbsent(MirrorConfigs.SOURCE, source);
-        }
         Optional<Rejection> error =
-                LevelGatedSettings.checkLevel(image, after)
+                Optional.of(command.resource())
+                        .filter(resource -> resource.type() == ConfigResource.Type.TOPIC)
+                        .map(resource -> image.topic(resource.name()))
+                        .flatMap(topic -> MirrorRules.settle(image, topic, after))
+                        .or(() -> LevelGatedSettings.checkLevel(image, after))
                         .or(() -> RebalanceRules.memberRemovalRejection(before, after))
                         .or(() -> BackupRules.reopeningRejection(before, after));
         if (error.isPresent()) {
@@ -90,6 +93,9 @@ final class ConfigRules {
                 };
         if (rejection.isPresent()) {
             return Decision.unchanged(new Rejected(rejection.get()));
+        }
+        if (isOfGroup) {
+            MirrorRules.keepMark(image, command.resource(), after);
         }
         var events = new ArrayList<>(changes(command.resource(), before, after));
         events.addAll(TierRules.whenConfigured(image, command.resource(), after, nowMs));

@@ -64,6 +64,7 @@ public final class FeatureRules {
                         .or(() -> QueueRules.downgradeRejection(image, update))
                         .or(() -> NotificationRules.downgradeRejection(image, update))
                         .or(() -> BackupRules.downgradeRejection(image, update))
+                        .or(() -> MirrorRules.downgradeRejection(image, update.level()))
                         .or(() -> NewerSettingsRules.downgradeRejection(image, update))
                 : checkLevel(image, command)
                         .or(() -> LevelGatedSettings.checkPerBroker(command))
@@ -147,6 +148,7 @@ public final class FeatureRules {
         var events =
                 new ArrayList<MetadataEvent>(BackupRules.downgradeEvents(image, command.level()));
         events.addAll(TierRules.downgradeEvents(image, command.level()));
+        events.addAll(MirrorRules.downgradeEvents(image, command.level()));
         if (command.level() < RulesLevels.DEAD_LETTER_CREATORS) {
             events.addAll(QueueRules.withoutCreators(image));
         }

@@ -70,7 +70,7 @@ public final class BackupConfigs {
                         ConfigType.STRING,
                         "",
                         any(),
-                        "The id to which the idempotency keys of a restored topic refer. Managed by `taffrail restore`.");
+                        "The id to which the idempotency keys of a restored or mirrored topic refer. Managed by `taffrail restore` and `taffrail mirror`.");
     }
 
     /** The topic id that is part of the hash of an idempotency key. */

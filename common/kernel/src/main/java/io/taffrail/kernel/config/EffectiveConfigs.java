@@ -125,7 +125,12 @@ public final class EffectiveConfigs {
 
     /** The value for a topic with these overrides. */
     public ConfigValue topicValue(Map<String, String> own, ConfigKey key) {
-        return resourceValue(own.get(key.name()), ConfigSource.TOPIC_OVERRIDE, key);
+        // Tools delete the overrides that their files do not declare.
+        ConfigSource source =
+                MirrorConfigs.isState(own, key.name())
+                        ? ConfigSource.DEFAULT
+                        : ConfigSource.TOPIC_OVERRIDE;
+        return resourceValue(own.get(key.name()), source, key);
     }
 
     private ConfigValue resourceValue(

@@ -2,23 +2,29 @@ package io.taffrail.kernel.config;
 
 import static io.taffrail.kernel.config.ConfigConstraint.any;
 
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The settings that mark a topic as a copy of another cluster's (docs/formats/mirror.md). */
 public final class MirrorConfigs {
 
-    /** The source's cluster id, and its topic id if it has one. It stays after a promotion. */
+    /**
+     * The source's cluster id, and its topic id if it has one. It stays after a promotion. Among
+     * the settings of a group, it marks the queue or webhook as a copy.
+     */
     public static final String SOURCE = "mirror.source";
 
-    /** Can be set only when the topic is created. Deleting it promotes the topic. */
+    /** Can be set only when the topic is created. Only {@link #promotionOf} removes it. */
     public static final String IN_PROGRESS = "mirror.in.progress";
 
     public static final Set<String> NAMES = Set.of(SOURCE, IN_PROGRESS);
@@ -41,7 +47,7 @@ public final class MirrorConfigs {
                         ConfigType.BOOLEAN,
                         false,
                         any(),
-                        "Whether the topic is mirrored. It then rejects producers, and retention does not apply. `taffrail mirror promote` deletes this setting, which cannot be undone.");
+                        "Whether the topic is mirrored. It then rejects producers, and retention does not apply. Only `taffrail mirror promote` changes this setting, which cannot be undone.");
     }
 
     public static boolean isMirrored(MetadataImage image, String topic) {
@@ -64,11 +70,40 @@ public final class MirrorConfigs {
                 .anyMatch(name -> !Objects.equals(changes.get(name), own.get(name)));
     }
 
+    /**
+     * The value of {@link #IN_PROGRESS} that promotes this topic. No tool sends it by accident, as
+     * it can a deletion or the default.
+     */
+    public static String promotionOf(TopicImage topic) {
+        return "promote:" + topic.id();
+    }
+
+    /** Whether the override is a mirror's state, which is not described as the topic's own. */
+    public static boolean isState(Map<String, String> overrides, String name) {
+        return NAMES.contains(name)
+                || (name.equals(BackupConfigs.ORIGINAL_TOPIC_ID) && overrides.containsKey(SOURCE));
+    }
+
     /** The overrides that describe the topic itself, and that a copy of its definition may have. */
     public static Map<String, String> without(Map<String, String> overrides) {
         var others = new TreeMap<>(overrides);
-        others.keySet().removeAll(NAMES);
+        others.keySet().removeIf(name -> isState(overrides, name));
         return others;
+    }
+
+    /** Whether the webhook is a copy that starts when its topic is promoted. */
+    public static boolean awaitsPromotion(MetadataImage image, Webhook.Id webhook) {
+        return isMirrored(image, webhook.topic())
+                && image.configs(ConfigResource.group(webhook.group())).containsKey(SOURCE);
+    }
+
+    /** Whether that is the topic's id, or one that it had before it was mirrored or restored. */
+    public static boolean isOrWas(MetadataImage image, TopicImage topic, UUID id) {
+        return topic.id().equals(id)
+                || BackupConfigs.idempotencyScope(image, topic).equals(id.toString())
+                || image.configs(ConfigResource.topic(topic.name()))
+                        .getOrDefault(SOURCE, "")
+                        .endsWith("/" + id);
     }
 
     /** Why only the mirror can change the topic's records or partitions; null if not mirrored. */

@@ -5,6 +5,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param millis the delay of a release, or the lock duration of a renewal; {@link #GROUP_DEFAULT}
  *     uses the group's setting
  * @param reason the reason for a rejection, for the dead letter
+ * @param snapshots for IMPORT, the state for each item
  */
 public record QueueCommand(
         String group,
@@ -22,7 +24,8 @@ public record QueueCommand(
         Action action,
         long millis,
         @Nullable String reason,
-        List<Item> items) {
+        List<Item> items,
+        List<byte[]> snapshots) {
 
     public static final long GROUP_DEFAULT = -1;
     public static final int REASON_LENGTH_MAX = 500;
@@ -45,7 +48,12 @@ public record QueueCommand(
         /** Releases a record without counting its delivery. */
         RETURN,
         REJECT,
-        RENEW
+        RENEW,
+        /**
+         * Replaces the state in a mirrored topic with a snapshot, unless one with a higher token
+         * has been imported.
+         */
+        IMPORT
     }
 
     /**
@@ -66,6 +74,45 @@ public record QueueCommand(
         public static Item of(int partition) {
             return new Item(partition, -1, 0);
         }
+    }
+
+    public QueueCommand(
+            String group,
+            UUID topicId,
+            Action action,
+            long millis,
+            @Nullable String reason,
+            List<Item> items) {
+        this(group, topicId, action, millis, reason, items, List.of());
+    }
+
+    void write(FieldWriter out) {
+        out.text(group);
+        out.uuid(topicId);
+        RecordFields.write(out, action);
+        out.number(millis);
+        out.bool(reason != null);
+        if (reason != null) {
+            out.text(reason);
+        }
+        out.list(items, item -> item.write(out));
+        if (action == Action.IMPORT) {
+            snapshots.forEach(out::bytes);
+        }
+    }
+
+    static QueueCommand read(FieldReader in) {
+        String group = in.text();
+        UUID topicId = in.uuid();
+        Action action = RecordFields.read(in, Action.class);
+        long millis = in.number();
+        String reason = in.bool() ? in.text() : null;
+        List<Item> items = in.list(() -> Item.read(in));
+        List<byte[]> snapshots = new ArrayList<>();
+        while (action == Action.IMPORT && snapshots.size() < items.size()) {
+            snapshots.add(in.bytes());
+        }
+        return new QueueCommand(group, topicId, action, millis, reason, items, snapshots);
     }
 
     public static QueueCommand of(String group, UUID topicId, Action action, List<Item> items) {

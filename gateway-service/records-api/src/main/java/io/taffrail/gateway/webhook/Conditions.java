@@ -10,6 +10,7 @@ import io.taffrail.kernel.access.Creator.Unauthenticated;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -60,7 +61,8 @@ final class Conditions {
         return new Derived(
                 image,
                 Retries.of(configs, group),
-                Boolean.parseBoolean(ShareConfigs.value(configs, group, ShareConfigs.PAUSED)),
+                Boolean.parseBoolean(ShareConfigs.value(configs, group, ShareConfigs.PAUSED))
+                        || MirrorConfigs.awaitsPromotion(image, webhook.id()),
                 image.access().webhooks().getOrDefault(webhook.id(), webhook).secrets());
     }
 

@@ -8,7 +8,9 @@ import io.taffrail.gateway.clusterclient.Received;
 import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.clusterclient.WorkQueue.Redriven;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.DeadLetter;
@@ -33,6 +35,7 @@ record Redrive(
         QueueLeaders leaders,
         String group,
         TopicImage topic,
+        MetadataImage image,
         WorkQueue letters,
         Predicate<DeadLetter> isSelected) {
 
@@ -127,7 +130,7 @@ record Redrive(
                 DeadLetter letter = DeadLetter.of(record);
                 if (letter == null
                         || !letter.group().equals(group)
-                        || !letter.topicId().equals(topic.id())
+                        || !MirrorConfigs.isOrWas(image, topic, letter.topicId())
                         || topic.partition(letter.partition()) == null) {
                     done.add(job.receipt());
                 } else if (isSelected.test(letter) && !progress.selected.contains(source(letter))) {

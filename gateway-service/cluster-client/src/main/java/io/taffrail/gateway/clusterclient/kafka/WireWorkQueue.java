@@ -441,13 +441,20 @@ final class WireWorkQueue implements WorkQueue {
                             .formatted(group));
         }
         CallResult<Redriven> result =
-                new Redrive(leaders, group, topic, letters(name), isSelected).run(lettersMax);
+                new Redrive(leaders, group, topic, requests.image(), letters(name), isSelected)
+                        .run(lettersMax);
         // The queue may have had dead letters before it got its own topic for them.
         String shared = defaultDeadLetterTopic();
         return name.equals(shared) || requests.image().topic(shared) == null
                 ? result
                 : result.map(first ->
-                        new Redrive(leaders, group, topic, letters(shared), isSelected)
+                        new Redrive(
+                                        leaders,
+                                        group,
+                                        topic,
+                                        requests.image(),
+                                        letters(shared),
+                                        isSelected)
                                 .after(first, lettersMax));
     }
 
