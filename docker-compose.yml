@@ -175,6 +175,8 @@ services:
     healthcheck: {disable: true}
     environment:
       TAFFRAIL_BROKERS: broker-1:9092,broker-2:9092,broker-3:9092
+      CLASSPATH: /etc/taffrail/source/*
+      TAFFRAIL_JAVA_OPTS: ${MIRROR_JAVA_OPTS:-}
     volumes: ["${MIRROR_SOURCE_DIRECTORY:-./deploy/mirror}:/etc/taffrail/source:ro"]
 
   prometheus:

@@ -76,7 +76,16 @@ run_command() { # main class, arguments …
       set -- -XX:+UseSerialGC -Xms384m -Xmx384m $native_options "-XX:ErrorFile=${TMPDIR:-/tmp}/taffrail-sql-%p.log" \
         "-XX:ReplayDataFile=${TMPDIR:-/tmp}/taffrail-sql-%p.replay" -cp "$(class_path cli)" "$@" ;;
     # Checksums and encryption are several times faster with C2.
-    *' backup '* | *' restore '* | *' mirror '*) set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" -cp "$(class_path cli)" "$@" ;;
+    *' backup '* | *' restore '*) set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" -cp "$(class_path cli)" "$@" ;;
+    # A source can need a login module and its options. Kafka's other options are meant for Kafka's own JVM.
+    *' mirror '*)
+      set -f
+      set -- ${TAFFRAIL_JAVA_OPTS:-} -cp "$(class_path cli)${CLASSPATH:+:$CLASSPATH}" "$@"
+      for option in ${KAFKA_OPTS:-}; do
+        case $option in -D*) set -- "$option" "$@" ;; esac
+      done
+      if [ -z "$(collector_options)" ]; then set -- -XX:-UseSerialGC "$@"; fi
+      set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" "$@" ;;
     *) set -- $command_options -cp "$(class_path cli)" "$@" ;;
   esac
   exec "$JAVA_HOME/bin/java" "-Dtaffrail.launcher=$launcher" "$@"

@@ -151,6 +151,12 @@ mirror:
   sourceSecretName: ""
   # Additional options, such as [--topics, "orders-*"].
   options: []
+  # A volume whose jars are added to the class path, for a login module. For example {persistentVolumeClaim: {claimName: msk-iam}}.
+  jarsVolume: {}
+  # Additional environment variables, such as [{name: TAFFRAIL_JAVA_OPTS, value: -Daws.region=eu-west-1}].
+  env: []
+  # A service account of its own, for a source that authenticates pods, such as MSK with IAM.
+  serviceAccountName: ""
   # With security.enabled: a secret with the keys username and password of a super user of this cluster.
   userSecretName: ""
   # The limit leaves room for a second command, such as `taffrail mirror promote`.

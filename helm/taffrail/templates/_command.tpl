@@ -37,6 +37,12 @@ env:
     valueFrom:
       secretKeyRef: {name: {{ $user | quote }}, key: password}
 {{- end }}
+{{- if $values.jarsVolume }}
+  - {name: CLASSPATH, value: "/etc/taffrail/jars/*"}
+{{- end }}
+{{- with $values.env }}
+  {{- toYaml . | nindent 2 }}
+{{- end }}
   # For `kubectl exec`.
   - {name: TAFFRAIL_CONFIG, value: /tmp/client.properties}
   - {name: TAFFRAIL_BROKERS, value: {{ include "taffrail.bootstrap" $root | quote }}}

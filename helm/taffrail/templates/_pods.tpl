@@ -1,7 +1,7 @@
 {{/* What the pods of every service have in common. Argument: (list $ "broker" .Values.broker) */}}
 {{- define "taffrail.podSpec" -}}
 {{- $root := index . 0 -}}{{- $kind := index . 1 -}}{{- $values := index . 2 -}}
-serviceAccountName: {{ and (eq $kind "broker") (default dict $root.Values.tieredStorage).serviceAccountName | default (include "taffrail.serviceAccount" $root) | quote }}
+serviceAccountName: {{ and (eq $kind "broker") (default dict $root.Values.tieredStorage).serviceAccountName | default (and (eq $kind "mirror") $values.serviceAccountName) | default (include "taffrail.serviceAccount" $root) | quote }}
 automountServiceAccountToken: false
 enableServiceLinks: false
 terminationGracePeriodSeconds: 60

@@ -27,9 +27,16 @@ spec:
 {{- if $mirror.sourceSecretName }}
             - {name: source, mountPath: /etc/taffrail/source, readOnly: true}
 {{- end }}
+{{- if $mirror.jarsVolume }}
+            - {name: jars, mountPath: /etc/taffrail/jars, readOnly: true}
+{{- end }}
       volumes: {{- include "taffrail.command.volumes" $pod | nindent 8 }}
 {{- with $mirror.sourceSecretName }}
         - name: source
           secret: {secretName: {{ . | quote }}, defaultMode: 0440}
+{{- end }}
+{{- with $mirror.jarsVolume }}
+        - name: jars
+          {{- toYaml . | nindent 10 }}
 {{- end }}
 {{- end }}

@@ -71,6 +71,26 @@ class CommandPodsTest {
     }
 
     @Test
+    void aMirrorTakesJarsOptionsAndAnIdentityForItsLoginModule() {
+        Manifest mirror =
+                with(
+                                MIRROR,
+                                Map.of(
+                                        "mirror.jarsVolume.persistentVolumeClaim.claimName", "iam",
+                                        "mirror.env[0].name", "TAFFRAIL_JAVA_OPTS",
+                                        "mirror.env[0].value", "-Dregion",
+                                        "mirror.serviceAccountName", "reader"))
+                        .get("Deployment", "t-mirror");
+
+        assertThat(mirror.env("CLASSPATH"))
+                .isEqualTo(mirror.container("volumeMounts", "jars", "mountPath") + "/*");
+        assertThat(mirror.pod("volumes", "jars", "persistentVolumeClaim", "claimName"))
+                .isEqualTo("iam");
+        assertThat(mirror.env("TAFFRAIL_JAVA_OPTS")).isEqualTo("-Dregion");
+        assertThat(mirror.pod("serviceAccountName")).isEqualTo("reader");
+    }
+
+    @Test
     void aSecuredBackupHasItsUserItsKeyAndItsVolume() {
         Manifest schedule =
                 with(
