@@ -3,9 +3,12 @@ package io.taffrail.cli.backup;
 import io.taffrail.cli.command.Interruption;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Units;
 import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.SocketConnections;
 import io.taffrail.copy.mirror.Mirror;
+import io.taffrail.copy.mirror.Overview;
+import io.taffrail.copy.mirror.Overview.KindStatus;
 import io.taffrail.copy.mirror.TopicStatus;
 import io.taffrail.copy.mirror.Verification;
 import io.taffrail.copy.run.Limits;
@@ -13,6 +16,7 @@ import io.taffrail.copy.run.Run;
 import io.taffrail.plan.Effect;
 import io.taffrail.text.TextFile;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,6 +47,10 @@ public final class MirrorCommand {
         return new SocketConnections(cluster.properties(), SourceOptions.CLIENT_ID);
     }
 
+    static Run newStatusRun() {
+        return Run.inRealTime(Limits.of(1, STATUS_TIMEOUT_MS, 0));
+    }
+
     /** The sentence can have names from the source. */
     static void warn(String sentence) {
         TextFile.warn(Output.printable(sentence));
@@ -56,7 +64,28 @@ public final class MirrorCommand {
         return ms == null ? null : Instant.ofEpochMilli(ms).toString();
     }
 
-    static Map<String, @Nullable Object> json(TopicStatus status) {
+    /** Prints a table with its problems. In JSON, each topic has it instead. */
+    static void show(List<KindStatus> kinds, Output output) {
+        if (output.isJson() || kinds.isEmpty()) {
+            return;
+        }
+        output.note("");
+        output.list(
+                kinds,
+                each -> each,
+                List.of(
+                        Output.column("KIND", KindStatus::name),
+                        Output.column("STATE", each -> each.state().replace('_', ' ')),
+                        Output.column(
+                                "COMPLETE UP TO",
+                                each ->
+                                        each.state().equals("not_copied")
+                                                ? "-"
+                                                : text(time(each.copiedUpToMs())))));
+        kinds.forEach(kind -> kind.problems().forEach(each -> output.note(Output.printable(each))));
+    }
+
+    static Map<String, @Nullable Object> json(TopicStatus status, List<KindStatus> kinds) {
         return Output.object(
                 "topic",
                 status.topic(),
@@ -74,6 +103,19 @@ public final class MirrorCommand {
                 time(status.copiedUpToMs()),
                 "problems",
                 status.problems(),
+                "coverage",
+                kinds.stream()
+                        .map(row ->
+                                Output.object(
+                                        "kind",
+                                        row.id(),
+                                        "state",
+                                        row.state(),
+                                        "copied_up_to",
+                                        time(row.copiedUpToMs()),
+                                        "problems",
+                                        row.problems()))
+                        .toList(),
                 "partitions",
                 status.partitions().stream()
                         .map(each ->
@@ -89,7 +131,7 @@ public final class MirrorCommand {
     @Command(
             name = "run",
             description =
-                    "Copy topics, group offsets, schemas, ACLs and quotas until stopped. The source is only read.")
+                    "Copy topics, groups, queues, schemas and access control until stopped. The source is only read.")
     static final class Start implements Callable<Integer> {
 
         @Mixin private TargetCluster cluster = new TargetCluster();
@@ -138,20 +180,34 @@ public final class MirrorCommand {
                     plan.topics(),
                     each ->
                             Output.object(
-                                    "topic", each.name(),
-                                    "action", each.action(),
-                                    "partitions", each.partitions(),
-                                    "replication_factor", each.replicas(),
-                                    "records", each.records(),
-                                    "dry_run", true),
+                                    "topic",
+                                    each.name(),
+                                    "action",
+                                    each.action(),
+                                    "partitions",
+                                    each.partitions(),
+                                    "replication_factor",
+                                    each.replicas(),
+                                    "records",
+                                    each.records(),
+                                    "size_bytes",
+                                    each.sizeBytes(),
+                                    "dry_run",
+                                    true),
                     List.of(
                             Output.column("TOPIC", Mirror.PlannedTopic::name),
                             Output.column("ACTION", Mirror.PlannedTopic::action),
                             Output.column("PARTITIONS", Mirror.PlannedTopic::partitions),
                             Output.column("REPLICAS", Mirror.PlannedTopic::replicas),
-                            Output.column("RECORDS", Mirror.PlannedTopic::records)));
+                            Output.column("RECORDS", Mirror.PlannedTopic::records),
+                            Output.column(
+                                    "SIZE",
+                                    each ->
+                                            each.sizeBytes() instanceof Long bytes
+                                                    ? Units.size(bytes)
+                                                    : "?")));
             output.note(
-                    "would copy %s, %s, %s and %s"
+                    "would copy %s, %s, %s, %s, %s and %s"
                             .formatted(
                                     Effect.count(
                                             plan.topics().stream()
@@ -160,14 +216,16 @@ public final class MirrorCommand {
                                             "topic"),
                                     Effect.count(plan.groups(), "group"),
                                     Effect.count(plan.acls(), "ACL"),
-                                    Effect.count(plan.quotas(), "quota")));
+                                    Effect.count(plan.quotas(), "quota"),
+                                    Effect.count(plan.queues(), "queue"),
+                                    Effect.count(plan.users(), "user")));
         }
     }
 
     @Command(
             name = "status",
             description =
-                    "Show the lag and the problems of mirrored topics. It does not need the source.")
+                    "Show how complete the copy is, and its problems. It does not need the source.")
     static final class Status implements Callable<Integer> {
 
         @Mixin private TargetCluster cluster = new TargetCluster();
@@ -177,14 +235,11 @@ public final class MirrorCommand {
         @Override
         public Integer call() {
             try (Connections target = connect(cluster)) {
-                List<TopicStatus> topics =
-                        TopicStatus.read(
-                                target,
-                                selection.options(),
-                                Run.inRealTime(Limits.of(1, STATUS_TIMEOUT_MS, 0)));
+                Overview overview = Overview.read(target, selection.options(), newStatusRun());
+                List<TopicStatus> topics = overview.topics();
                 output.list(
                         topics,
-                        MirrorCommand::json,
+                        each -> json(each, overview.kinds()),
                         List.of(
                                 Output.column("TOPIC", TopicStatus::topic),
                                 Output.column("STATE", TopicStatus::state),
@@ -194,11 +249,12 @@ public final class MirrorCommand {
                                 Output.column("PROBLEMS", each -> each.problems().size())));
                 topics.forEach(each ->
                         each.problems().forEach(problem -> output.note(Output.printable(problem))));
-                if (topics.stream().anyMatch(each -> each.state().equals("promoted"))) {
+                show(overview.kinds(), output);
+                if (overview.haveClientsMoved()) {
                     output.note(
-                            "ACLs and quotas are not copied from the source of a promoted topic");
+                            "ACLs and quotas are not copied from the source of a promoted topic, nor are users and keys");
                 }
-                return topics.stream().anyMatch(TopicStatus::needsAttention) ? 1 : 0;
+                return overview.needsAttention() ? 1 : 0;
             }
         }
 
@@ -213,7 +269,8 @@ public final class MirrorCommand {
 
     @Command(
             name = "verify",
-            description = "Compare all records of mirrored topics with the source's.")
+            description =
+                    "Compare all records of mirrored topics with the source's, and report what else is not copied.")
     static final class Verify implements Callable<Integer> {
 
         @Mixin private TargetCluster cluster = new TargetCluster();
@@ -251,9 +308,12 @@ public final class MirrorCommand {
                                 Output.column("EQUAL", Verification.Result::records),
                                 Output.column("LAG", Verification.Result::uncopiedOffsets),
                                 Output.column("PROBLEMS", each -> each.problems().size())));
-                List<String> problems =
-                        results.stream().flatMap(each -> each.problems().stream()).toList();
+                List<String> problems = new ArrayList<>();
+                results.forEach(each -> problems.addAll(each.problems()));
                 problems.forEach(problem -> output.note(Output.printable(problem)));
+                List<String> others = Overview.read(to, selection.options(), run).problems();
+                others.forEach(MirrorCommand::warn);
+                problems.addAll(others);
                 output.note(
                         problems.isEmpty()
                                 ? "the copied records are equal"

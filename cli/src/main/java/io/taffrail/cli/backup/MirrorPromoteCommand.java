@@ -2,9 +2,15 @@ package io.taffrail.cli.backup;
 
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Terminal;
+import io.taffrail.copy.Names;
 import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.mirror.ForcedPromotion;
+import io.taffrail.copy.mirror.Overview;
+import io.taffrail.copy.mirror.Overview.KindStatus;
 import io.taffrail.copy.mirror.Promotion;
-import io.taffrail.copy.mirror.TopicStatus;
+import io.taffrail.copy.mirror.Promotion.Forced;
+import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Times;
@@ -23,6 +29,9 @@ import picocli.CommandLine.Option;
         description = "Copy the rest, and make mirrored topics writable. This cannot be undone.")
 final class MirrorPromoteCommand implements Callable<Integer> {
 
+    private static final String LOSSES =
+            "Later records may be missing, and later transactions may be partial. Groups, queues and webhooks can repeat records, and positions in topics can refer to missing ones.";
+
     @Mixin private TargetCluster cluster = new TargetCluster();
     @Mixin private SourceOptions source = new SourceOptions();
     @Mixin private MirrorSelection selection = new MirrorSelection();
@@ -40,8 +49,13 @@ final class MirrorPromoteCommand implements Callable<Integer> {
     @Option(
             names = "--force",
             description =
-                    "Promote the topics as they are, without the source, and report what may be missing.")
+                    "Also promote topics that cannot be finished, and report what may be missing. Without a source, that is all of them.")
     private boolean isForced;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not prompt for confirmation on a terminal.")
+    private boolean isConfirmed;
 
     @Option(
             names = "--dry-run",
@@ -52,7 +66,10 @@ final class MirrorPromoteCommand implements Callable<Integer> {
     public Integer call() {
         Run run = limits.newRun();
         try (Connections target = MirrorCommand.connect(cluster)) {
-            int count = isForced ? force(target, run) : promote(target, run);
+            int count =
+                    !isForced
+                            ? promote(target, run)
+                            : source.isGiven() ? finishAndForce(target, run) : force(target, run);
             output.note(
                     count == 0
                             ? "nothing to do: an earlier command promoted the topics"
@@ -80,42 +97,114 @@ final class MirrorPromoteCommand implements Callable<Integer> {
         }
     }
 
+    private int finishAndForce(Connections target, Run run) {
+        long idleMs = Times.durationMs(idle);
+        try (Connections from = source.connect()) {
+            var promotion =
+                    new Promotion(
+                            from, target, selection.options(extras), run, MirrorCommand::warn);
+            List<Forced> topics =
+                    ProgressLine.during(
+                            run,
+                            () ->
+                                    promotion.finishAndForce(
+                                            idleMs, run.limits().workers(), isDryRun));
+            show(topics, List.of());
+            return topics.size();
+        } catch (CopyException e) {
+            throw new CopyException(
+                    "%s%nIf the source is lost, leave out its options. What the mirror has not copied is then missing.",
+                    String.valueOf(e.getMessage()));
+        }
+    }
+
     private int force(Connections target, Run run) {
-        List<TopicStatus> topics =
-                ProgressLine.during(
-                        run,
-                        () ->
-                                Promotion.force(
-                                        target,
-                                        selection.options(),
-                                        run,
-                                        MirrorCommand::warn,
-                                        isDryRun));
-        output.list(
-                topics,
-                this::json,
-                List.of(
-                        Output.column("TOPIC", TopicStatus::topic),
-                        Output.column(
-                                "COMPLETE UP TO",
-                                each ->
-                                        MirrorCommand.text(
-                                                MirrorCommand.time(each.copiedUpToMs()))),
-                        Output.column(
-                                "MISSING AT LEAST",
-                                each -> MirrorCommand.text(each.lagRecords()))));
-        topics.forEach(each -> each.problems().forEach(MirrorCommand::warn));
+        List<KindStatus> kinds = kindsIn(target);
+        if (!isDryRun && !isConfirmed && Terminal.isInteractive()) {
+            confirm(force(target, run, true), kinds);
+        }
+        List<Forced> topics = force(target, run, isDryRun);
+        show(topics, kinds);
+        topics.forEach(each -> each.status().problems().forEach(MirrorCommand::warn));
         if (!topics.isEmpty()) {
-            MirrorCommand.warn(
-                    "Later records may be missing, and later transactions may be partial. Groups can repeat records, and positions in topics can refer to missing ones.");
+            MirrorCommand.warn(LOSSES);
         }
         return topics.size();
     }
 
-    private Map<String, @Nullable Object> json(TopicStatus before) {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>(MirrorCommand.json(before));
+    /** A failover must also work without the status. */
+    private List<KindStatus> kindsIn(Connections target) {
+        try {
+            return Overview.read(target, selection.options(), MirrorCommand.newStatusRun()).kinds();
+        } catch (CopyException e) {
+            return List.of();
+        }
+    }
+
+    private List<Forced> force(Connections target, Run run, boolean isPreview) {
+        return ProgressLine.during(
+                        run,
+                        () ->
+                                ForcedPromotion.promote(
+                                        target,
+                                        selection.options(),
+                                        run,
+                                        MirrorCommand::warn,
+                                        isPreview))
+                .stream()
+                .map(status -> new Forced(status, false))
+                .toList();
+    }
+
+    private void confirm(List<Forced> topics, List<KindStatus> kinds) {
+        if (topics.isEmpty()) {
+            return;
+        }
+        show(topics, kinds);
+        Terminal.confirm(
+                "Promote %s (%s) without the source? Whatever is not copied yet will be missing."
+                        .formatted(
+                                Effect.count(topics.size(), "topic"),
+                                Names.listed(
+                                        topics.stream()
+                                                .map(each -> each.status().topic())
+                                                .toList())));
+    }
+
+    private void show(List<Forced> topics, List<KindStatus> kinds) {
+        output.list(
+                topics,
+                each -> json(each, kinds),
+                List.of(
+                        Output.column("TOPIC", each -> each.status().topic()),
+                        Output.column(
+                                "COMPLETE UP TO",
+                                each ->
+                                        MirrorCommand.text(
+                                                MirrorCommand.time(each.status().copiedUpToMs()))),
+                        Output.column("MISSING", MirrorPromoteCommand::missing)));
+        MirrorCommand.show(kinds, output);
+    }
+
+    /** The last report does not know what the source has received since. */
+    private static String missing(Forced topic) {
+        if (topic.isComplete()) {
+            return "0";
+        }
+        return topic.status().lagRecords() instanceof Long lag && lag > 0
+                ? "unknown, at least " + lag
+                : "unknown";
+    }
+
+    private Map<String, @Nullable Object> json(Forced topic, List<KindStatus> kinds) {
+        Map<String, @Nullable Object> json =
+                new LinkedHashMap<>(MirrorCommand.json(topic.status(), kinds));
         json.remove("state");
-        json.putAll(Output.object("promoted", !isDryRun, "dry_run", isDryRun));
+        json.putAll(
+                Output.object(
+                        "missing_records", topic.isComplete() ? Long.valueOf(0) : null,
+                        "promoted", !isDryRun,
+                        "dry_run", isDryRun));
         return json;
     }
 }

@@ -28,11 +28,26 @@ final class MirrorSelection {
                 names = "--groups",
                 split = ",",
                 paramLabel = "PATTERN",
-                description = "Copy the offsets of only these groups, or of none with ''.")
+                description = "Copy only these groups and queues, or none with ''.")
         private List<String> groups = new ArrayList<>();
 
-        @Option(names = "--without-acls", description = "Do not copy ACLs and quotas.")
+        @Option(
+                names = "--exclude-groups",
+                split = ",",
+                paramLabel = "PATTERN",
+                description =
+                        "Not these groups and queues. A webhook's group is webhook:TOPIC:NAME.")
+        private List<String> excludedGroups = new ArrayList<>();
+
+        @Option(
+                names = "--without-acls",
+                description = "Do not copy ACLs, quotas, users and API keys.")
         private boolean isWithoutAcls;
+
+        @Option(
+                names = "--without-users",
+                description = "Do not copy Taffrail's users, API keys and webhooks.")
+        private boolean isWithoutUsers;
     }
 
     MirrorOptions options() {
@@ -40,6 +55,12 @@ final class MirrorSelection {
     }
 
     MirrorOptions options(Extras extras) {
-        return new MirrorOptions(included, excluded, extras.groups, !extras.isWithoutAcls);
+        return new MirrorOptions(
+                included,
+                excluded,
+                extras.groups,
+                extras.excludedGroups,
+                !extras.isWithoutAcls,
+                !extras.isWithoutUsers);
     }
 }

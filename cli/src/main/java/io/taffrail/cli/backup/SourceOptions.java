@@ -9,6 +9,7 @@ import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.SocketConnections;
 import java.nio.file.Path;
 import java.util.Properties;
+import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -52,6 +53,10 @@ final class SourceOptions {
             description = "A PEM file with the certificates to trust for the source.")
     private @Nullable Path caFile;
 
+    boolean isGiven() {
+        return brokers != null || configFile != null || profile != null;
+    }
+
     Connections connect() {
         Properties settings =
                 profile == null ? new Properties() : Profiles.ofUser().get(profile).properties();
@@ -69,6 +74,16 @@ final class SourceOptions {
                     "The source has no address. Specify it with --source HOST:PORT.");
         }
         ClientSecurity.addTo(settings, user, hasTls, caFile, "--source-ca-file");
-        return new SocketConnections(settings, CLIENT_ID);
+        try {
+            return new SocketConnections(settings, CLIENT_ID);
+        } catch (ConfigException e) {
+            String why = String.valueOf(e.getMessage());
+            throw new CommandFailure(
+                    "The source's settings are invalid: "
+                            + why
+                            + (why.contains("could not be found")
+                                    ? " Add its jar to CLASSPATH."
+                                    : ""));
+        }
     }
 }

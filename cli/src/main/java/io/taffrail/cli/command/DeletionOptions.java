@@ -3,7 +3,6 @@ package io.taffrail.cli.command;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -31,12 +30,7 @@ public final class DeletionOptions extends DryRunOptions {
     void ask(List<String> effects) {
         (effects.isEmpty() ? List.of(command.usageMessage().description()) : effects)
                 .forEach(line -> System.err.println(Output.printable(line)));
-        System.err.printf("Run `%s`%s? [y/N] ", Output.printable(words()), target());
-        System.err.flush();
-        String reply = Objects.requireNonNull(System.console()).readLine();
-        if (reply == null || !reply.strip().matches("(?i)y|yes")) {
-            throw new CommandFailure("Cancelled. Nothing was changed.");
-        }
+        Terminal.confirm("Run `%s`%s?".formatted(Output.printable(words()), target()));
     }
 
     /**

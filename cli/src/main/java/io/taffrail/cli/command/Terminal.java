@@ -3,6 +3,7 @@ package io.taffrail.cli.command;
 import java.io.Console;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.util.Objects;
 
 /** Detects a terminal, and reads passwords from it. */
 public final class Terminal {
@@ -31,6 +32,18 @@ public final class Terminal {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
+        }
+    }
+
+    /**
+     * @throws CommandFailure unless the user confirms
+     */
+    public static void confirm(String question) {
+        System.err.print(question + " [y/N] ");
+        System.err.flush();
+        String reply = Objects.requireNonNull(System.console()).readLine();
+        if (reply == null || !reply.strip().matches("(?i)y|yes")) {
+            throw new CommandFailure("Cancelled. Nothing was changed.");
         }
     }
 

@@ -11,6 +11,7 @@ import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.Logs;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.Positions;
+import io.taffrail.copy.kafka.QueueStates;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
@@ -18,7 +19,6 @@ import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.QueueKey;
@@ -273,23 +273,17 @@ public final class Restore {
             return;
         }
         run.progress().begin("restoring queues", queues.size());
-        administration.createTopic(
-                QueueStateTopic.NAME,
-                Administration.DEFAULT,
-                Administration.DEFAULT,
-                Map.of(),
-                false);
-        TopicImage stateTopic =
-                Objects.requireNonNull(router.metadata().image().topic(QueueStateTopic.NAME));
+        new QueueStates(router).createTopic();
         run.forEach(
                 queues,
                 queue -> {
                     TopicImage topic = Objects.requireNonNull(targets.get(queue.topicId()));
                     boolean isWholeTopic = queue.partition() == QueueKey.WHOLE_TOPIC;
                     administration.storeQueueState(
-                            stateTopic,
                             new QueueKey(queue.group(), topic.id(), queue.partition()),
-                            isWholeTopic ? queue.state() : Positions.withoutEpochs(queue.state()));
+                            isWholeTopic
+                                    ? queue.state()
+                                    : Positions.withoutEpochs(queue.state(), Long.MAX_VALUE));
                     if (isWholeTopic) {
                         administration.registerQueue(queue.group(), topic.name());
                     }

@@ -9,6 +9,7 @@ import io.taffrail.copy.run.CopyException;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.ConfigKey;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TierConfigs;
@@ -458,8 +459,10 @@ public final class RestorePlan {
             switch (event) {
                 case ConfigChanged setting
                         when setting.resource().type() == ConfigResource.Type.GROUP -> {
-                    if (!paused.contains(setting.resource())
-                            || !setting.key().equals(ShareConfigs.PAUSED)) {
+                    // The queues of a standby are restored as ordinary ones, like its topics.
+                    if (!setting.key().equals(MirrorConfigs.SOURCE)
+                            && !(paused.contains(setting.resource())
+                                    && setting.key().equals(ShareConfigs.PAUSED))) {
                         first.add(event);
                     }
                 }

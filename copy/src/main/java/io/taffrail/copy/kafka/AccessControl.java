@@ -24,6 +24,7 @@ import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +49,12 @@ public final class AccessControl {
             byte operation,
             byte permission) {
 
+        public boolean allows() {
+            return permission == AclPermissionType.ALLOW.code();
+        }
+
         public boolean allowsOnTopic(String topic) {
-            return permission == AclPermissionType.ALLOW.code()
+            return allows()
                     && resourceType == ResourceType.TOPIC.code()
                     && (patternType == PatternType.PREFIXED.code()
                             ? topic.startsWith(resource)
@@ -90,7 +95,8 @@ public final class AccessControl {
         this.cluster = cluster;
     }
 
-    public Set<Acl> acls() throws IOException {
+    /** Null if the cluster has no authorizer. */
+    public @Nullable Set<Acl> acls() throws IOException {
         var request =
                 new DescribeAclsRequestData()
                         .setResourceTypeFilter(ResourceType.ANY.code())
@@ -101,6 +107,9 @@ public final class AccessControl {
                         .setOperation(AclOperation.ANY.code())
                         .setPermissionType(AclPermissionType.ANY.code());
         var response = cluster.send(cluster.anyNode(), request, 3, DescribeAclsResponseData.class);
+        if (response.errorCode() == Errors.SECURITY_DISABLED.code()) {
+            return null;
+        }
         Router.check(response.errorCode(), response.errorMessage());
         Set<Acl> acls = new LinkedHashSet<>();
         for (var resource : response.resources()) {

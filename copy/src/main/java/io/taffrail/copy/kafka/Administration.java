@@ -1,19 +1,16 @@
 package io.taffrail.copy.kafka;
 
 import io.taffrail.copy.run.CopyException;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.wire.ChangeApiKeyResponse;
 import io.taffrail.protocol.wire.ImportMetadataRequest;
 import io.taffrail.protocol.wire.QueueKey;
-import io.taffrail.protocol.wire.QueueStateChange;
-import io.taffrail.protocol.wire.QueueStateRequest;
-import io.taffrail.protocol.wire.QueueStateResponse;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
@@ -89,6 +86,16 @@ public final class Administration {
                 });
     }
 
+    /** Creates it with the cluster's own number of partitions and replicas, unless it exists. */
+    public TopicImage createInternalTopic(String name, Map<String, String> settings) {
+        TopicImage known = router.image().topic(name);
+        if (known != null) {
+            return known;
+        }
+        createTopic(name, DEFAULT, DEFAULT, settings, false);
+        return Objects.requireNonNull(router.metadata().image().topic(name));
+    }
+
     static CreatableTopic creatable(TopicChanges.NewTopic wanted) {
         var topic =
                 new CreatableTopic()
@@ -150,15 +157,18 @@ public final class Administration {
         router.retry(
                 "restore users, ACLs and group settings",
                 () -> {
-                    var result =
-                            router.send(
-                                    router.anyBroker(),
-                                    new ImportMetadataRequest(events),
-                                    0,
-                                    ChangeApiKeyResponse.class);
-                    Router.check(result.errorCode(), result.errorMessage());
-                    return result;
+                    importOnce(events);
+                    return true;
                 });
+    }
+
+    /** Without retries, which could outlast the source's next change. */
+    public void importOnce(List<MetadataEvent> events) throws IOException {
+        if (!events.isEmpty()) {
+            var request = new ImportMetadataRequest(events);
+            var result = router.send(router.anyBroker(), request, 0, ChangeApiKeyResponse.class);
+            Router.check(result.errorCode(), result.errorMessage());
+        }
     }
 
     public void commit(String group, List<Commit> commits) {
@@ -221,24 +231,13 @@ public final class Administration {
                 });
     }
 
-    /** Stores the state unless the queue has one. The first leader that loads it takes it over. */
-    public void storeQueueState(TopicImage stateTopic, QueueKey key, byte[] state) {
-        var partition =
-                new PartitionRef(
-                        stateTopic.id(),
-                        stateTopic.name(),
-                        key.statePartition(stateTopic.partitions().size()));
-        var request = new QueueStateRequest(new QueueStateChange(key, true, 0, 0, 0, state));
-        router.atLeader(
-                "restore queue " + key.group() + " in",
-                partition,
-                (leader, _, _) -> {
-                    var response = router.send(leader, request, 0, QueueStateResponse.class);
-                    Rejection error = response.result().error();
-                    if (error != null) {
-                        Router.check(ErrorTable.code(error.reason()), error.message());
-                    }
-                    return response;
+    /** See {@link QueueStates#store}. */
+    public void storeQueueState(QueueKey key, byte[] state) {
+        router.retry(
+                "restore queue " + key.group(),
+                () -> {
+                    new QueueStates(router).store(key, state);
+                    return true;
                 });
     }
 }

@@ -29,6 +29,8 @@ import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -86,6 +88,9 @@ public final class Groups {
      */
     public Set<String> assignedTopics(String name, Group group) throws IOException {
         Set<String> topics = new HashSet<>();
+        if (group.hasMembers() && group.protocolType().equals("streams")) {
+            return inputsOf(name, group.coordinator());
+        }
         if (!group.hasMembers() || !group.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE)) {
             return topics;
         }
@@ -113,6 +118,24 @@ public final class Groups {
         return topics;
     }
 
+    /** The topics that a streams group reads (KIP-1071). */
+    private Set<String> inputsOf(String name, NodeAddress coordinator) throws IOException {
+        var request = new StreamsGroupDescribeRequestData().setGroupIds(List.of(name));
+        var group =
+                cluster.send(coordinator, request, 0, StreamsGroupDescribeResponseData.class)
+                        .groups()
+                        .getFirst();
+        throwIfRetriable(name, group.errorCode());
+        Set<String> topics = new HashSet<>();
+        if (group.topology() != null && group.topology().subtopologies() != null) {
+            for (var each : group.topology().subtopologies()) {
+                topics.addAll(each.sourceTopics());
+                each.repartitionSourceTopics().forEach(topic -> topics.add(topic.name()));
+            }
+        }
+        return topics;
+    }
+
     private static List<String> topicsIn(byte[] assignment) {
         try {
             return ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(assignment))
@@ -132,12 +155,35 @@ public final class Groups {
         }
     }
 
-    /**
-     * Omits the groups that the user may not describe. In a cluster that has never had a group,
-     * this creates the offsets topic.
-     */
+    public NodeAddress coordinatorOf(String group) throws IOException {
+        return Objects.requireNonNull(find(List.of(group)).get(group)).orThrow();
+    }
+
+    /** Omits the groups that are rejected, and throws for a retriable error of any. */
     public Map<String, NodeAddress> coordinators(Collection<String> groups) throws IOException {
         Map<String, NodeAddress> found = new TreeMap<>();
+        for (var each : orThrowIfRetriable(find(groups)).entrySet()) {
+            if (!each.getValue().hasFailed()) {
+                found.put(each.getKey(), each.getValue().value());
+            }
+        }
+        return found;
+    }
+
+    public static <T> Map<String, Outcome<T>> orThrowIfRetriable(Map<String, Outcome<T>> groups)
+            throws IOException {
+        for (var each : groups.entrySet()) {
+            throwIfRetriable(each.getKey(), each.getValue().errorCode());
+        }
+        return groups;
+    }
+
+    /**
+     * Finds the coordinators. In a cluster that has never had a group, this creates the offsets
+     * topic.
+     */
+    public Map<String, Outcome<NodeAddress>> find(Collection<String> groups) throws IOException {
+        Map<String, Outcome<NodeAddress>> found = new TreeMap<>();
         if (groups.isEmpty()) {
             return found;
         }
@@ -157,19 +203,20 @@ public final class Groups {
                             .setHost(response.host())
                             .setPort(response.port());
             for (var each : takesMany ? response.coordinators() : List.of(only)) {
-                if (each.errorCode() != Errors.GROUP_AUTHORIZATION_FAILED.code()) {
-                    Router.check(each.errorCode(), null);
-                    found.put(each.key(), new NodeAddress(each.host(), each.port()));
-                }
+                boolean isFound = each.errorCode() == Errors.NONE.code();
+                found.put(
+                        each.key(),
+                        new Outcome<>(
+                                each.errorCode(),
+                                null,
+                                isFound ? new NodeAddress(each.host(), each.port()) : node));
             }
         }
         return found;
     }
 
     /**
-     * Throws for a retriable error of any group.
-     *
-     * @param mustBeStable whether the offset of an open transaction is such an error
+     * @param mustBeStable whether the offset of an open transaction is a retriable error
      */
     public Map<String, Outcome<List<Commit>>> offsets(
             Map<String, NodeAddress> coordinators, boolean mustBeStable) throws IOException {
@@ -235,7 +282,7 @@ public final class Groups {
     }
 
     private static Outcome<List<Commit>> offsetsOf(
-            OffsetFetchResponseData.OffsetFetchResponseGroup group) throws IOException {
+            OffsetFetchResponseData.OffsetFetchResponseGroup group) {
         short error = group.errorCode();
         List<Commit> commits = new ArrayList<>();
         for (var topic : group.topics()) {
@@ -251,7 +298,7 @@ public final class Groups {
                 }
             }
         }
-        throwIfRetriable(group.groupId(), error);
+
         return new Outcome<>(error, null, commits);
     }
 
@@ -271,7 +318,6 @@ public final class Groups {
                         .filter(code -> code != Errors.NONE.code())
                         .findFirst()
                         .orElse(Errors.NONE.code());
-        throwIfRetriable(group, error);
         return error == Errors.UNKNOWN_MEMBER_ID.code()
                 ? new Outcome<>(Errors.NONE.code(), null, false)
                 : new Outcome<>(error, null, true);

@@ -224,6 +224,11 @@ public final class Logs implements LogSource {
                                 .orThrow());
     }
 
+    /** Appends idempotency keys of another cluster. A retry can append them twice. */
+    public void appendCopy(PartitionRef partition, ByteBuffer batch) {
+        var _ = restore(partition, batch);
+    }
+
     public void deleteBefore(PartitionRef partition, long offset) {
         router.atLeader(
                 "set the log start offset of",

@@ -1,6 +1,7 @@
 package io.taffrail.copy.kafka;
 
 import java.io.IOException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,10 @@ public record Outcome<T>(short errorCode, @Nullable String message, T value) {
 
     public boolean hasFailed() {
         return errorCode != Errors.NONE.code();
+    }
+
+    public boolean isRetriable() {
+        return Errors.forCode(errorCode).exception() instanceof RetriableException;
     }
 
     public boolean isOutOfRange() {

@@ -63,15 +63,39 @@ public final class Positions {
         return in.bytes();
     }
 
-    /** A restored log has new leader epochs. A queue would take that for a truncation. */
-    public static byte[] withoutEpochs(byte[] snapshot) {
+    /** No record from this offset on is finished. */
+    public static long frontier(byte[] snapshot) {
+        return atFrontier(snapshot).number();
+    }
+
+    /** How many records were accepted, dead-lettered or discarded. */
+    public static long finishedRecords(byte[] snapshot) {
+        FieldReader in = atFrontier(snapshot);
+        in.number();
+        in.list(() -> List.of(in.number(), in.number()));
+        return in.number() + in.number() + in.number();
+    }
+
+    private static FieldReader atFrontier(byte[] snapshot) {
+        var in = new FieldReader(ByteBuffer.wrap(snapshot));
+        requireVersion(in.u8());
+        in.number();
+        return in;
+    }
+
+    /**
+     * A copied log has new leader epochs. A queue would take that for a truncation.
+     *
+     * @param endOffset the end of the copy, from which on no record may count as finished
+     */
+    public static byte[] withoutEpochs(byte[] snapshot, long endOffset) {
         ByteBuffer bytes = ByteBuffer.wrap(snapshot);
         var in = new FieldReader(bytes);
         var out = new FieldWriter();
         requireVersion(in.u8());
         out.u8(QUEUE_STATE_VERSION);
         out.number(in.number());
-        out.number(in.number());
+        out.number(Math.min(in.number(), endOffset));
         in.list(() -> List.of(in.number(), in.number()));
         out.number(0);
         byte[] head = out.toBytes();

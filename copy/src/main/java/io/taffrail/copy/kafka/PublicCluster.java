@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -25,6 +27,8 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -42,7 +46,9 @@ public final class PublicCluster {
     private static final long FIRST_CONTACT_MS = 15_000;
     private static final int TOPICS_AT_ONCE = 200;
     private static final byte TOPIC = 2;
+    private static final byte GROUP = 32;
     private static final byte TOPIC_OVERRIDE = 1;
+    private static final byte GROUP_OVERRIDE = 8;
 
     /** Earlier versions lack leader epochs, group states or stable offsets. */
     private static final Map<Short, Integer> VERSIONS_MIN =
@@ -66,7 +72,12 @@ public final class PublicCluster {
      * @param leaders by partition, for those that have one
      */
     public record Topic(
-            String name, UUID id, int partitions, int replicas, Map<Integer, Leader> leaders) {
+            String name,
+            UUID id,
+            int partitions,
+            int replicas,
+            Map<Integer, Leader> leaders,
+            boolean isInternal) {
 
         public PartitionRef partition(int number) {
             return new PartitionRef(id, name, number);
@@ -164,7 +175,8 @@ public final class PublicCluster {
                                 WireIds.java(topic.topicId()),
                                 topic.partitions().size(),
                                 replicas,
-                                leaders));
+                                leaders,
+                                topic.isInternal()));
             }
         }
         return new Layout(response.clusterId(), List.copyOf(nodes.values()), topics);
@@ -190,18 +202,45 @@ public final class PublicCluster {
         boolean isById =
                 reads.stream().allMatch(each -> each.partition().hasTopicId())
                         && supports(leader, ApiKeys.FETCH, LogRequests.FETCH_BY_ID);
-        if (!isById && reads.stream().anyMatch(each -> each.partition().hasTopicId())) {
-            // The name may belong to a new topic by now.
-            List<String> names =
-                    reads.stream().map(each -> each.partition().topic()).distinct().toList();
+        // The name may belong to a new topic by now, which matters only if something has changed.
+        List<String> names =
+                reads.stream()
+                        .filter(each ->
+                                each.partition().hasTopicId() && !isUnchanged(each, outcomes))
+                        .map(each -> each.partition().topic())
+                        .distinct()
+                        .toList();
+        if (!isById && !names.isEmpty()) {
             Map<String, Topic> current = describe(leader, names).topics();
+            Set<String> checked = Set.copyOf(names);
             outcomes.replaceAll((partition, outcome) ->
-                    current.get(partition.topic()) instanceof Topic topic
-                                    && topic.id().equals(partition.topicId())
+                    !checked.contains(partition.topic())
+                                    || (current.get(partition.topic()) instanceof Topic topic
+                                            && topic.id().equals(partition.topicId()))
                             ? outcome
                             : new Outcome<>(Errors.UNKNOWN_TOPIC_ID.code(), null, outcome.value()));
         }
         return outcomes;
+    }
+
+    private static boolean isUnchanged(Read read, Map<PartitionRef, Outcome<Fetched>> outcomes) {
+        Outcome<Fetched> outcome = Objects.requireNonNull(outcomes.get(read.partition()));
+        Fetched fetched = outcome.value();
+        return !outcome.hasFailed()
+                && !fetched.isMismatched()
+                && !fetched.batches().hasRemaining()
+                && fetched.highWatermark() == read.offset();
+    }
+
+    /** Gateways are listed after the brokers. */
+    public boolean isTaffrail() throws IOException {
+        for (NodeAddress node : layout.nodes()) {
+            if (versions.get(node) instanceof ApiVersionsResponseData known
+                    && known.apiKeys().find(ApiCatalog.EXPORT_METADATA) != null) {
+                return true;
+            }
+        }
+        return !hasHoles((layout.nodes().isEmpty() ? refresh() : layout).nodes().getFirst());
     }
 
     /** Whether compaction leaves offsets that no batch covers, as it does in Kafka. */
@@ -295,6 +334,66 @@ public final class PublicCluster {
             }
         }
         return found;
+    }
+
+    /** The settings that a group has of its own. */
+    public Map<String, String> groupOverrides(String group) throws IOException {
+        var request = new DescribeConfigsRequestData();
+        request.resources()
+                .add(
+                        new DescribeConfigsResource()
+                                .setResourceType(GROUP)
+                                .setResourceName(group)
+                                .setConfigurationKeys(null));
+        var result =
+                send(anyNode(), request, 4, DescribeConfigsResponseData.class).results().getFirst();
+        Router.check(result.errorCode(), result.errorMessage());
+        Map<String, String> overrides = new TreeMap<>();
+        result.configs().stream()
+                .filter(each -> each.configSource() == GROUP_OVERRIDE && each.value() != null)
+                .forEach(each -> overrides.put(each.name(), each.value()));
+        return overrides;
+    }
+
+    /** The bytes on the leaders' disks, by topic. A topic whose size is not known is omitted. */
+    public Map<String, Long> sizes() {
+        Map<String, Long> sizes = new TreeMap<>();
+        Map<String, Integer> partitions = new HashMap<>();
+        Layout known = layout;
+        Set<NodeAddress> leaders = new LinkedHashSet<>();
+        known.topics()
+                .values()
+                .forEach(topic ->
+                        topic.leaders().values().forEach(each -> leaders.add(each.address())));
+        try {
+            for (NodeAddress node : leaders) {
+                var request = new DescribeLogDirsRequestData().setTopics(null);
+                for (var directory :
+                        send(node, request, 4, DescribeLogDirsResponseData.class).results()) {
+                    for (var logs : directory.topics()) {
+                        Topic topic = known.topics().get(logs.name());
+                        for (var each : logs.partitions()) {
+                            Leader leader =
+                                    topic == null
+                                            ? null
+                                            : topic.leaders().get(each.partitionIndex());
+                            if (leader != null
+                                    && leader.address().equals(node)
+                                    && !each.isFutureKey()) {
+                                sizes.merge(logs.name(), each.partitionSize(), Long::sum);
+                                partitions.merge(logs.name(), 1, Integer::sum);
+                            }
+                        }
+                    }
+                }
+            }
+        } catch (IOException | CopyException e) {
+            return Map.of();
+        }
+        known.topics().values().stream()
+                .filter(topic -> partitions.getOrDefault(topic.name(), 0) < topic.partitions())
+                .forEach(topic -> sizes.remove(topic.name()));
+        return sizes;
     }
 
     NodeAddress anyNode() throws IOException {

@@ -2,6 +2,8 @@ package io.taffrail.copy.kafka;
 
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.access.AccessRules;
+import io.taffrail.kernel.config.AccessConfigs;
 import io.taffrail.kernel.metadata.ImageCodec;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -14,9 +16,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -29,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class Router {
 
     private static final long FIRST_CONTACT_MS = 15_000;
+    private static final byte BROKER = 4;
 
     private final Connections connections;
     private final Run run;
@@ -77,6 +83,18 @@ public final class Router {
 
     /** Like {@link #metadata}, without retries. */
     public Metadata refresh() throws IOException {
+        return decode(export());
+    }
+
+    /** Like {@link #refresh}, but null unless the user is a super user. */
+    public @Nullable Metadata refreshIfAllowed() throws IOException {
+        ExportMetadataResponse exported = export();
+        return exported.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code()
+                ? null
+                : decode(exported);
+    }
+
+    private ExportMetadataResponse export() throws IOException {
         var known = new ArrayList<>(brokers.values());
         known.addAll(connections.bootstrapServers());
         var listed =
@@ -92,8 +110,10 @@ public final class Router {
             }
         }
         brokers = found;
-        var exported =
-                send(anyBroker(), new ExportMetadataRequest(), 0, ExportMetadataResponse.class);
+        return send(anyBroker(), new ExportMetadataRequest(), 0, ExportMetadataResponse.class);
+    }
+
+    private Metadata decode(ExportMetadataResponse exported) throws IOException {
         check(exported.errorCode(), exported.errorMessage());
         Map<String, String> defaults = new TreeMap<>();
         exported.topicDefaults().forEach(each -> defaults.put(each.name(), each.value()));
@@ -114,6 +134,35 @@ public final class Router {
     /** The latest known metadata. */
     public MetadataImage image() {
         return image;
+    }
+
+    /** The rules that a broker applies to the latest known metadata. */
+    public AccessRules accessRules() throws IOException {
+        Map<Integer, NodeAddress> known = brokers;
+        NodeAddress node = choice.among(List.copyOf(known.values()));
+        int id =
+                known.keySet().stream()
+                        .filter(each -> node.equals(known.get(each)))
+                        .findFirst()
+                        .orElseThrow();
+        var request = new DescribeConfigsRequestData();
+        request.resources()
+                .add(
+                        new DescribeConfigsRequestData.DescribeConfigsResource()
+                                .setResourceType(BROKER)
+                                .setResourceName(Integer.toString(id))
+                                .setConfigurationKeys(
+                                        List.of(
+                                                AccessConfigs.AUTHORIZER_CLASS_NAME,
+                                                AccessConfigs.SUPER_USERS,
+                                                AccessConfigs.ALLOW_EVERYONE_IF_NO_ACL_FOUND)));
+        var result = send(node, request, 4, DescribeConfigsResponseData.class).results().getFirst();
+        check(result.errorCode(), result.errorMessage());
+        Map<String, String> settings = new TreeMap<>();
+        result.configs()
+                .forEach(each ->
+                        settings.put(each.name(), Objects.requireNonNullElse(each.value(), "")));
+        return AccessConfigs.rules(image, settings);
     }
 
     NodeAddress anyBroker() throws IOException {

@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.ChannelState;
 import org.apache.kafka.common.network.NetworkReceive;
 import org.apache.kafka.common.network.NetworkSend;
@@ -63,6 +65,7 @@ public final class SocketConnections implements Connections {
      */
     public SocketConnections(Properties settings, String clientId) {
         this.clientId = clientId;
+        TokenEndpoints.allow(settings);
         config = new AdminClientConfig(settings);
         try {
             if (config.getPassword(SaslConfigs.SASL_JAAS_CONFIG) != null) {
@@ -134,8 +137,24 @@ public final class SocketConnections implements Connections {
                 "backup",
                 Map.of(),
                 false,
-                ClientUtils.createChannelBuilder(config, Time.SYSTEM, log),
+                newChannelBuilder(log),
                 log);
+    }
+
+    /** This logs in, which fails while an OAuth endpoint is unavailable. */
+    private ChannelBuilder newChannelBuilder(LogContext log) {
+        try {
+            return ClientUtils.createChannelBuilder(config, Time.SYSTEM, log);
+        } catch (KafkaException e) {
+            Throwable cause = e;
+            while (cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            String why = String.valueOf(cause.getMessage());
+            throw new CopyException(
+                    "Cannot apply the security settings: %s%s",
+                    why, why.contains("No LoginModule found") ? ". Add its jar to CLASSPATH." : "");
+        }
     }
 
     private ApiMessage send(Selector selector, NodeAddress node, ApiMessage request, short version)

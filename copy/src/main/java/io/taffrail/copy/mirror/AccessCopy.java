@@ -4,7 +4,7 @@ import io.taffrail.copy.Names;
 import io.taffrail.copy.kafka.AccessControl;
 import io.taffrail.copy.kafka.AccessControl.Acl;
 import io.taffrail.copy.kafka.AccessControl.Quota;
-import io.taffrail.copy.kafka.PublicCluster.Layout;
+import io.taffrail.copy.kafka.Administration;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.config.MirrorConfigs;
@@ -12,132 +12,167 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * Copies ACLs and quotas. It applies what has changed in the source since its last call, so the
- * target keeps those of its own. Once clients have moved, access belongs to the target's operators,
- * and nothing is copied. Used by one thread.
+ * Copies ACLs and quotas, and the users and API keys of Taffrail. Each copy is {@link Marks
+ * marked}, so a revocation is copied even if no mirror was running, and the target keeps what is
+ * its own. Once clients have moved, access belongs to the target's operators, and nothing is
+ * copied. Used by one thread.
+ *
+ * <p>The target is read before the source, so that what a slow process lacks is never put back.
  */
 final class AccessCopy {
 
     private final Clusters clusters;
+    private final MirrorOptions options;
+    private final StatusLog statusLog;
+    private final boolean isDryRun;
+    private final Marks marks;
     private final AccessControl source;
     private final AccessControl target;
     private final Notes notes;
-    private Set<Acl> acls = Set.of();
-    private Map<Quota, Double> quotas = Map.of();
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> delays = new ArrayList<>();
+    private boolean haveClientsMoved;
+    private int acls;
+    private int quotas;
+    private int users;
 
-    AccessCopy(Clusters clusters) {
+    /** What the source had in the last round. */
+    record Counts(int acls, int quotas, int users) {}
+
+    AccessCopy(Clusters clusters, MirrorOptions options, StatusLog statusLog, boolean isDryRun) {
         this.clusters = clusters;
+        this.options = options;
+        this.statusLog = statusLog;
+        this.isDryRun = isDryRun;
+        this.marks = new Marks(statusLog, clusters);
         this.source = new AccessControl(clusters.source());
         this.target = new AccessControl(clusters.target());
         this.notes = clusters.notes();
     }
 
-    /** The ACLs of the source in the last call. */
-    int aclCount() {
-        return acls.size();
+    Counts counts() {
+        return new Counts(acls, quotas, users);
     }
 
-    int quotaCount() {
-        return quotas.size();
+    Round copy() {
+        long readMs = clusters.run().nowMs();
+        problems.clear();
+        delays.clear();
+        haveClientsMoved = false;
+        attempt("ACLs", "--without-acls", this::copyAcls);
+        attempt("Quotas", "--without-acls", this::copyQuotas);
+        if (options.withUsers()) {
+            attempt("Users and API keys", "--without-users", this::copyUsers);
+        }
+        return haveClientsMoved
+                ? Round.OFF
+                : new Round(readMs, List.copyOf(problems), List.copyOf(delays));
     }
 
-    void copy(boolean isDryRun) throws IOException {
-        part(
-                "ACLs",
-                "source",
-                () -> {
-                    Set<Acl> current = source.acls();
-                    if (haveClientsMoved()) {
-                        return;
-                    }
-                    part("ACLs", "target", () -> copyAcls(current, isDryRun));
-                });
-        part(
-                "Quotas",
-                "source",
-                () -> {
-                    Map<Quota, Double> current = source.quotas();
-                    if (haveClientsMoved()) {
-                        return;
-                    }
-                    part("Quotas", "target", () -> copyQuotas(current, isDryRun));
-                });
+    /** A failure in one part must not hold up the revocations in another. */
+    private void attempt(String what, String option, Tasks.Action part) {
+        try {
+            part.run();
+        } catch (IOException e) {
+            delays.add("%s are not copied: %s".formatted(what, e.getMessage()));
+        } catch (CopyException e) {
+            problems.add(
+                    "%s are not copied. %s Grant the permission, or add %s."
+                            .formatted(what, e.getMessage(), option));
+        }
     }
 
     /** Called after the source is read, so that a revocation after a promotion is never copied. */
     private boolean haveClientsMoved() throws IOException {
-        Layout layout = clusters.source().layout();
-        Optional<MirroredTopic> promoted =
-                MirroredTopic.allIn(clusters.router().refresh()).stream()
-                        .filter(each -> each.isPromoted() && each.isFrom(layout))
-                        .findFirst();
-        promoted.ifPresent(topic ->
-                notes.add(
-                        "ACLs and quotas are no longer copied, because topic %s is promoted. Change them in both clusters."
-                                .formatted(topic.name())));
-        return promoted.isPresent();
-    }
-
-    /** A cluster may have no authorizer, or deny the request. */
-    private void part(String what, String side, Tasks.Round round) throws IOException {
-        try {
-            round.run();
-        } catch (CopyException e) {
+        String topic = MirroredTopic.firstMoved(clusters, statusLog.statuses());
+        if (topic != null) {
+            haveClientsMoved = true;
             notes.add(
-                    "%s are not copied, because the %s does not allow it. %s"
-                            .formatted(what, side, e.getMessage()));
+                    "ACLs, quotas, users and keys are no longer copied, because topic %s is promoted. Change them in both clusters."
+                            .formatted(topic));
         }
+        return haveClientsMoved;
     }
 
-    private void copyAcls(Set<Acl> current, boolean isDryRun) throws IOException {
-        if (current.equals(acls)) {
+    private void copyAcls() throws IOException {
+        Set<Acl> own = target.acls();
+        Set<Acl> wanted = source.acls();
+        acls = wanted == null ? 0 : wanted.size();
+        // Without an authorizer, a source has revoked nothing.
+        if (haveClientsMoved() || wanted == null) {
             return;
         }
-        Set<Acl> own = target.acls();
-        noteEffects(current);
-        if (!isDryRun) {
-            target.add(
-                            current.stream()
-                                    .filter(acl -> !own.contains(acl) && !acls.contains(acl))
-                                    .toList())
+        if (own == null) {
+            if (!wanted.isEmpty()) {
+                problems.add(
+                        "The source's %d ACLs are not copied, because the target has no authorizer. Secure it, or add --without-acls."
+                                .formatted(wanted.size()));
+            }
+            return;
+        }
+        noteEffects(wanted);
+        List<Acl> extra = own.stream().filter(acl -> !wanted.contains(acl)).toList();
+        List<Acl> revoked = extra.stream().filter(acl -> marks.has(markOf(acl))).toList();
+        List<String> others =
+                extra.stream().filter(acl -> !marks.has(markOf(acl))).map(Acl::toString).toList();
+        if (!others.isEmpty()) {
+            notes.add(
+                    "The target keeps ACLs that the source does not have: %s."
+                            .formatted(Names.listed(others)));
+        }
+        change(
+                wanted.stream().map(AccessCopy::markOf).toList(),
+                revoked.stream().map(AccessCopy::markOf).toList(),
+                () ->
+                        changeAcls(
+                                wanted.stream().filter(acl -> !own.contains(acl)).toList(),
+                                revoked));
+    }
+
+    /** In between, nobody has more access than before or afterwards. */
+    private void changeAcls(List<Acl> added, List<Acl> revoked) throws IOException {
+        for (boolean widens : List.of(false, true)) {
+            target.add(added.stream().filter(acl -> acl.allows() == widens).toList())
                     .forEach((acl, why) ->
-                            notes.add("The ACL %s is not copied: %s".formatted(acl, why)));
-            for (Acl acl : own) {
-                if (acls.contains(acl) && !current.contains(acl)) {
+                            problems.add("The ACL %s is not copied: %s".formatted(acl, why)));
+            for (Acl acl : revoked) {
+                if (acl.allows() != widens) {
                     target.remove(acl);
                 }
             }
         }
-        if (acls.isEmpty()) {
-            List<String> others =
-                    own.stream().filter(acl -> !current.contains(acl)).map(Acl::toString).toList();
-            if (!others.isEmpty()) {
-                notes.add(
-                        "The target keeps ACLs that the source does not have: %s."
-                                .formatted(Names.listed(others)));
-            }
+    }
+
+    private static String markOf(Acl acl) {
+        return "acl " + acl.patternType() + " " + acl;
+    }
+
+    private void change(List<String> copied, List<String> removed, Tasks.Action change)
+            throws IOException {
+        if (!isDryRun) {
+            marks.around(copied, removed, change);
         }
-        acls = current;
     }
 
     /** The same ACLs can allow more in the target than in the source. */
-    private void noteEffects(Set<Acl> current) {
+    private void noteEffects(Set<Acl> current) throws IOException {
         Set<String> groups = new TreeSet<>();
         Set<String> opened = new TreeSet<>();
         MetadataImage image = clusters.router().image();
         List<String> ownTopics =
                 image.topics().stream()
+                        .filter(topic -> !topic.internal())
                         .map(TopicImage::name)
-                        .filter(name -> !TopicPlan.isInternal(name))
                         .filter(name ->
                                 !image.configs(ConfigResource.topic(name))
                                         .containsKey(MirrorConfigs.SOURCE))
@@ -148,7 +183,7 @@ final class AccessCopy {
             }
             ownTopics.stream().filter(acl::allowsOnTopic).forEach(opened::add);
         }
-        if (!groups.isEmpty()) {
+        if (!groups.isEmpty() && !(options.withUsers() && clusters.primary().read() != null)) {
             notes.add(
                     "ACLs name %s, whose members are not copied. Give the users the same groups in the target, or denials do not apply to them."
                             .formatted(Names.listed(groups)));
@@ -160,22 +195,69 @@ final class AccessCopy {
         }
     }
 
-    private void copyQuotas(Map<Quota, Double> current, boolean isDryRun) throws IOException {
-        if (!isDryRun && !current.equals(quotas)) {
-            Map<Quota, Double> own = target.quotas();
-            Set<Quota> all = new LinkedHashSet<>(current.keySet());
-            all.addAll(quotas.keySet());
-            for (Quota quota : all) {
-                Double value = current.get(quota);
-                boolean hasChanged =
-                        !Objects.equals(value, quotas.get(quota))
-                                && !Objects.equals(value, own.get(quota));
-                String why = hasChanged ? target.set(quota, value) : null;
-                if (why != null) {
-                    notes.add("The quota %s is not copied: %s".formatted(quota, why));
-                }
-            }
+    private void copyQuotas() throws IOException {
+        Map<Quota, Double> own = target.quotas();
+        Map<Quota, Double> wanted = source.quotas();
+        quotas = wanted.size();
+        if (haveClientsMoved()) {
+            return;
         }
-        quotas = current;
+        List<Quota> removed =
+                own.keySet().stream()
+                        .filter(quota -> !wanted.containsKey(quota) && marks.has(markOf(quota)))
+                        .toList();
+        change(
+                wanted.keySet().stream().map(AccessCopy::markOf).toList(),
+                removed.stream().map(AccessCopy::markOf).toList(),
+                () -> {
+                    for (Quota quota :
+                            Stream.concat(wanted.keySet().stream(), removed.stream()).toList()) {
+                        Double value = wanted.get(quota);
+                        String why =
+                                Objects.equals(value, own.get(quota))
+                                        ? null
+                                        : target.set(quota, value);
+                        if (why != null) {
+                            problems.add("The quota %s is not copied: %s".formatted(quota, why));
+                        }
+                    }
+                });
+    }
+
+    private static String markOf(Quota quota) {
+        return "quota " + quota;
+    }
+
+    private void copyUsers() throws IOException {
+        MetadataImage own = clusters.router().refresh().image();
+        Primary primary = clusters.primary();
+        MetadataImage original = primary.read();
+        if (haveClientsMoved()) {
+            return;
+        }
+        if (original == null) {
+            // During an upgrade, the level is low without anything being wrong.
+            Optional.ofNullable(primary.obstacle())
+                    .ifPresent(Primary.isStandby(own) ? problems::add : notes::add);
+            return;
+        }
+        users = original.access().users().size();
+        var plan =
+                new UserPlan(
+                        original.access(),
+                        own.access(),
+                        Trust.of(primary.router(), clusters.router()),
+                        marks::has,
+                        clusters.run().nowMs());
+        problems.addAll(plan.problems());
+        if (!plan.kept.isEmpty()) {
+            notes.add(
+                    "These super users of the target keep their own passwords: %s."
+                            .formatted(Names.listed(plan.kept)));
+        }
+        change(
+                plan.copied,
+                plan.removed,
+                () -> new Administration(clusters.router()).importOnce(plan.events));
     }
 }

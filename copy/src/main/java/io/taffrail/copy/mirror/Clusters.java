@@ -13,14 +13,24 @@ import java.util.function.Consumer;
  *
  * @param target the target as a client reads it
  * @param router the target's whole metadata, which only a super user can read
+ * @param primary the same of the source, if that is Taffrail
  */
-record Clusters(PublicCluster source, PublicCluster target, Router router, Run run, Notes notes) {
+record Clusters(
+        PublicCluster source,
+        PublicCluster target,
+        Router router,
+        Primary primary,
+        Run run,
+        Notes notes) {
 
     static Clusters of(Connections source, Connections target, Run run, Consumer<String> notes) {
+        var from = new PublicCluster(source, run, "the source");
+        var router = new Router(target, run);
         return new Clusters(
-                new PublicCluster(source, run, "the source"),
+                from,
                 new PublicCluster(target, run, "the target"),
-                new Router(target, run),
+                router,
+                new Primary(from, new Router(source, run), router, run),
                 run,
                 new Notes(notes));
     }

@@ -5,9 +5,12 @@ import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.kafka.TopicChanges;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
+import io.taffrail.kernel.runtime.Moment;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,10 +39,20 @@ final class Copier implements AutoCloseable {
     private final StatusLog statusLog;
     private final TopicChanges changes;
     private final Set<String> problems = new HashSet<>();
-    private volatile Map<UUID, MirrorStatus> reported = Map.of();
+    private final PartStates parts;
 
-    /** Why the first of the selected topics that have no copy is not copied. */
-    private volatile @Nullable String omitted;
+    /** The partitions of all topics that the source had at this time are known. */
+    private volatile @Nullable Moment followed;
+
+    /** Null in a promotion, whose few topics would hide the report of the mirror. */
+    private @Nullable Reporter reporter;
+
+    /**
+     * What a mirror's reports have in common.
+     *
+     * @param kinds those that it copies
+     */
+    record Reporter(UUID mirrorId, String source, long startedMs, List<MirrorReport.Kind> kinds) {}
 
     // Only the thread that follows the topics uses these.
     private Router.Metadata metadata;
@@ -59,7 +72,8 @@ final class Copier implements AutoCloseable {
         this.tasks = tasks;
         this.run = clusters.run();
         this.copies = new PartitionCopies(run);
-        this.statusLog = new StatusLog(clusters.router());
+        this.statusLog = new StatusLog(clusters.router(), run);
+        this.parts = new PartStates(run, clusters.notes());
         this.changes = new TopicChanges(clusters.router());
         this.layoutDueMs = run.stopwatchMs();
         this.settingsDueMs = run.stopwatchMs();
@@ -69,15 +83,37 @@ final class Copier implements AutoCloseable {
         return copies;
     }
 
-    void start() {
+    StatusLog statusLog() {
+        return statusLog;
+    }
+
+    PartStates parts() {
+        return parts;
+    }
+
+    /**
+     * Whether every record that the source had at that time is copied, apart from the partitions
+     * that have stopped.
+     */
+    boolean hasReached(Moment time) {
+        Moment last = followed;
+        return last != null && last.msSince(time) >= 0 && copies.haveReached(time);
+    }
+
+    void start(@Nullable Reporter reportsAs) {
         statusLog.create();
-        reported = statusLog.read();
+        statusLog.read();
+        reporter = reportsAs;
+        if (reportsAs != null) {
+            parts.begin(reportsAs.kinds(), statusLog.reports().get(reportsAs.mirrorId()));
+        }
         // Compaction at the source can only be recognized with its current settings.
         clusters.source()
                 .retry(
                         "copy the topics",
                         () -> {
-                            followTopics();
+                            Round first = followTopics();
+                            parts.run(MirrorReport.Kind.RECORDS, () -> first);
                             return true;
                         });
         for (int i = 0; i < workers; i++) {
@@ -88,7 +124,7 @@ final class Copier implements AutoCloseable {
                 PartitionCopies.POLL_MS,
                 () -> {
                     if (copies.takeFailures() || run.stopwatchMs() >= layoutDueMs) {
-                        followTopics();
+                        parts.run(MirrorReport.Kind.RECORDS, this::followTopics);
                     }
                 });
         tasks.repeat("compare a compacted partition", PartitionCopies.POLL_MS, this::audit);
@@ -104,23 +140,25 @@ final class Copier implements AutoCloseable {
 
     private void work() {
         while (!tasks.isStopped()) {
-            List<CopyStep.Item> items = copies.claim(workers);
-            if (items.isEmpty()) {
+            List<CopyStep.Claim> claims = copies.claim(workers);
+            if (claims.isEmpty()) {
                 copies.awaitWork(tasks::isStopped);
                 continue;
             }
-            long bytes = new CopyStep(clusters, items).run(copies::release);
-            copies.finish(items.getFirst());
+            long bytes = new CopyStep(clusters, claims).run(copies::release);
+            copies.finish(claims.getFirst());
             run.onCopied(0, bytes);
         }
     }
 
-    private void followTopics() throws IOException {
+    private Round followTopics() throws IOException {
+        Moment began = run.now();
         layoutDueMs = run.stopwatchMs() + LAYOUT_MS;
+        List<String> omissions = new ArrayList<>();
         try {
             metadata = clusters.router().refresh();
             boolean updatesSettings = run.stopwatchMs() >= settingsDueMs;
-            if (apply(plan(clusters.source().refresh(), metadata, updatesSettings))) {
+            if (apply(plan(clusters.source().refresh(), metadata, updatesSettings), omissions)) {
                 metadata = clusters.router().refresh();
             }
             settingsDueMs = updatesSettings ? run.stopwatchMs() + SETTINGS_MS : settingsDueMs;
@@ -134,9 +172,11 @@ final class Copier implements AutoCloseable {
                                             && topic.isFrom(source)
                                             && isSelected.test(topic.name()))
                             .toList();
-            copies.follow(topics, source, clusters.router()::leaderOf, reported);
+            copies.follow(topics, source, clusters.router()::leaderOf, statusLog.statuses());
             copies.wake();
         }
+        followed = began;
+        return new Round(began.wallMs(), omissions);
     }
 
     /**
@@ -147,8 +187,7 @@ final class Copier implements AutoCloseable {
         List<PublicCluster.Topic> topics =
                 source.topics().values().stream()
                         .filter(topic ->
-                                !TopicPlan.isInternal(topic.name())
-                                        && isSelected.test(topic.name()))
+                                !TopicPlan.isInternal(topic) && isSelected.test(topic.name()))
                         .toList();
         List<String> described =
                 topics.stream()
@@ -158,8 +197,12 @@ final class Copier implements AutoCloseable {
         return new TopicPlan(source, topics, clusters.source().settings(described), target);
     }
 
-    /** Returns whether it has tried to change anything. */
-    private boolean apply(TopicPlan plan) throws IOException {
+    /**
+     * Returns whether it has tried to change anything.
+     *
+     * @param omissions receives a sentence for each topic whose records are left out
+     */
+    private boolean apply(TopicPlan plan, List<String> omissions) throws IOException {
         Notes notes = clusters.notes();
         plan.notes.forEach(notes::add);
         changes.configure(plan.changed)
@@ -169,16 +212,11 @@ final class Copier implements AutoCloseable {
                                         .formatted(topic, why)));
         changes.grow(plan.grown)
                 .forEach((topic, why) ->
-                        notes.add(
+                        omissions.add(
                                 "The new partitions of topic %s are not copied: %s"
                                         .formatted(topic, why)));
         plan.omitted.putAll(changes.create(plan.created, false));
-        List<String> omissions =
-                plan.omitted.entrySet().stream()
-                        .map(each -> omission(each.getKey(), each.getValue()))
-                        .toList();
-        omissions.forEach(notes::add);
-        omitted = omissions.isEmpty() ? null : omissions.getFirst();
+        plan.omitted.forEach((topic, why) -> omissions.add(omission(topic, why)));
         return !plan.changed.isEmpty() || !plan.grown.isEmpty() || !plan.created.isEmpty();
     }
 
@@ -202,8 +240,20 @@ final class Copier implements AutoCloseable {
     }
 
     private void report() {
-        reported = statusLog.read();
-        Map<UUID, MirrorStatus> statuses = withOmission(copies.statuses(reported));
+        Map<UUID, MirrorStatus> statuses = copies.statuses(run.now(), statusLog.read());
+        Reporter as = reporter;
+        if (!Primary.isStandby(clusters.router().image())) {
+            statuses = withFirstProblem(statuses);
+        } else if (as != null && !statuses.isEmpty()) {
+            statusLog.write(
+                    as.mirrorId(),
+                    new MirrorReport(
+                            run.nowMs(),
+                            as.startedMs(),
+                            as.source(),
+                            List.copyOf(statuses.keySet()),
+                            parts.parts()));
+        }
         statusLog.write(statuses);
         copies.onReported(statuses);
         Set<String> current = new LinkedHashSet<>();
@@ -228,9 +278,13 @@ final class Copier implements AutoCloseable {
                                 .formatted(statuses.size(), lag));
     }
 
-    /** A topic without a copy has no status, so the first partition reports it. */
-    private Map<UUID, MirrorStatus> withOmission(Map<UUID, MirrorStatus> statuses) {
-        String sentence = omitted;
+    /** Below the level of standbys there is no report, so the first partition stands in. */
+    private Map<UUID, MirrorStatus> withFirstProblem(Map<UUID, MirrorStatus> statuses) {
+        String sentence =
+                parts.parts().stream()
+                        .flatMap(part -> part.problems().stream())
+                        .findFirst()
+                        .orElse(null);
         UUID first = statuses.keySet().stream().findFirst().orElse(null);
         Map<UUID, MirrorStatus> all = new LinkedHashMap<>(statuses);
         if (sentence != null && first != null) {

@@ -8,13 +8,22 @@ import io.taffrail.protocol.records.BatchHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the copy of one partition has come. A worker changes a copy of it, and returns that.
+ * How far the copy of one partition has come. Immutable: each event returns the next position.
  *
  * <p>The source's records before {@link #offset} are known to be in the target. Those from there to
- * {@link #targetEnd} were written by an earlier process or by another mirror, and are compared
+ * the target's end were written by an earlier process or by another mirror, and are compared
  * instead of written.
+ *
+ * @param source its end is the last stable offset
+ * @param problem a gap or a divergence
  */
-final class CopyPosition {
+record CopyPosition(
+        Phase phase,
+        Copied copied,
+        Range target,
+        Range source,
+        Pace pace,
+        @Nullable Problem problem) {
 
     static final int UNKNOWN = MirrorStatus.UNKNOWN;
 
@@ -23,112 +32,187 @@ final class CopyPosition {
     /** Kafka Streams deletes these records as soon as it has processed them. */
     private static final String PURGED_SUFFIX = "-repartition";
 
-    long offset = UNKNOWN;
+    /** What the next step does. */
+    enum Phase {
+        /** Reads the end of the target, after a start, a failure or an election. */
+        LOCATING,
+        /** Compares the last copied record again, because either log may have changed. */
+        CONFIRMING,
+        /** Compares the records that the target already has. */
+        COMPARING,
+        COPYING,
+        /** Writes empty batches in place of records that the source has deleted. */
+        SKIPPING,
+        /** Only checks that the source is as long as the target. */
+        PROBING,
+        /** Nothing, because the source has lost records that the target has. */
+        DIVERGED
+    }
 
-    /** The source's leader epoch and checksum of the batch with the last copied offset. */
-    int lastEpoch = UNKNOWN;
+    /**
+     * @param lastEpoch the source's leader epoch of the batch with the last copied offset
+     * @param lastCrc its checksum there
+     */
+    record Copied(long offset, int lastEpoch, int lastCrc, long newestMs) {
+        Copied at(long other) {
+            return new Copied(other, UNKNOWN, 0, newestMs);
+        }
+    }
 
-    int lastCrc;
-    long newestMs = BatchHeader.NO_TIMESTAMP;
+    record Range(long start, long end) {}
 
-    /** False after any failure or election, until the last record has been compared again. */
-    boolean isConfirmed;
+    /**
+     * @param reached every record that the source had at this time has been copied
+     * @param markOffset a high watermark that the copy has not reached, or unknown
+     * @param marked when that was read
+     */
+    record Pace(@Nullable Moment reached, long markOffset, @Nullable Moment marked) {
+        static Pace of(@Nullable Moment reached) {
+            return new Pace(reached, UNKNOWN, null);
+        }
+    }
 
-    /** Whether the next fetch only checks that the source is as long as the target. */
-    boolean isProbing;
+    /** Continues where a status has left off. */
+    static CopyPosition of(MirrorStatus.Partition earlier) {
+        return new CopyPosition(
+                Phase.LOCATING,
+                new Copied(
+                        earlier.copiedEndOffset(),
+                        earlier.lastEpoch(),
+                        earlier.lastCrc(),
+                        BatchHeader.NO_TIMESTAMP),
+                new Range(0, UNKNOWN),
+                new Range(0, earlier.sourceEndOffset()),
+                Pace.of(null),
+                null);
+    }
 
-    long targetStart;
-    long targetEnd = UNKNOWN;
-    long sourceStart;
-    long sourceEnd = UNKNOWN;
+    long offset() {
+        return copied.offset();
+    }
 
-    /** Every record that the source had at this time has been copied. */
-    @Nullable Moment reached;
+    @Nullable Moment reached() {
+        return pace.reached();
+    }
 
-    /** A gap or a divergence. */
-    @Nullable Problem problem;
-
-    /** A high watermark that the copy has not reached, and when it was read. */
-    private long markOffset = UNKNOWN;
-
-    private @Nullable Moment marked;
-
-    CopyPosition copy() {
-        var copy = new CopyPosition();
-        copy.offset = offset;
-        copy.lastEpoch = lastEpoch;
-        copy.lastCrc = lastCrc;
-        copy.newestMs = newestMs;
-        copy.isConfirmed = isConfirmed;
-        copy.isProbing = isProbing;
-        copy.targetStart = targetStart;
-        copy.targetEnd = targetEnd;
-        copy.sourceStart = sourceStart;
-        copy.sourceEnd = sourceEnd;
-        copy.reached = reached;
-        copy.problem = problem;
-        copy.markOffset = markOffset;
-        copy.marked = marked;
-        return copy;
+    private boolean isConfirmed() {
+        return phase == Phase.COMPARING || phase == Phase.COPYING;
     }
 
     boolean isBehind() {
-        return !isConfirmed || offset < sourceEnd || offset < targetEnd;
+        return phase != Phase.COPYING || offset() < source.end();
     }
 
     boolean hasDiverged() {
-        return problem != null && problem.kind() == Problem.Kind.DIVERGENCE;
-    }
-
-    /** Whether the next write only stands in for records that the source has deleted. */
-    boolean isSkipping() {
-        return offset >= targetEnd && offset < sourceStart;
+        return phase == Phase.DIVERGED;
     }
 
     long fetchOffset() {
-        if (isProbing) {
-            return targetEnd;
+        if (phase == Phase.PROBING) {
+            return target.end();
         }
-        return isConfirmed || offset <= Math.max(sourceStart, targetStart) ? offset : offset - 1;
+        boolean hasLastRecord = offset() > Math.max(source.start(), target.start());
+        return phase == Phase.CONFIRMING && hasLastRecord ? offset() - 1 : offset();
     }
 
     int fetchEpoch() {
-        return fetchOffset() <= offset ? lastEpoch : UNKNOWN;
+        return fetchOffset() <= offset() ? copied.lastEpoch() : UNKNOWN;
+    }
+
+    /** The position with these offsets, in the phase that follows from them. */
+    private CopyPosition with(
+            boolean isConfirmed, Copied next, Range nextTarget, Range nextSource) {
+        Phase nextPhase;
+        if (next.offset() >= nextTarget.end() && next.offset() < nextSource.start()) {
+            nextPhase = Phase.SKIPPING;
+        } else if (!isConfirmed) {
+            nextPhase = Phase.CONFIRMING;
+        } else {
+            nextPhase = next.offset() < nextTarget.end() ? Phase.COMPARING : Phase.COPYING;
+        }
+        return new CopyPosition(nextPhase, next, nextTarget, nextSource, pace, problem);
+    }
+
+    private CopyPosition with(Pace next) {
+        return new CopyPosition(phase, copied, target, source, next, problem);
+    }
+
+    /** A divergence ends the copy. */
+    CopyPosition with(@Nullable Problem next) {
+        boolean diverges = next != null && next.kind() == Problem.Kind.DIVERGENCE;
+        return hasDiverged()
+                ? this
+                : new CopyPosition(
+                        diverges ? Phase.DIVERGED : phase, copied, target, source, pace, next);
     }
 
     /** Either log may have changed. */
-    void doubt() {
-        targetEnd = UNKNOWN;
-        isConfirmed = false;
-        isProbing = false;
-        markOffset = UNKNOWN;
+    CopyPosition doubted() {
+        return hasDiverged()
+                ? this
+                : new CopyPosition(
+                        Phase.LOCATING,
+                        copied,
+                        new Range(target.start(), UNKNOWN),
+                        source,
+                        Pace.of(reached()),
+                        problem);
     }
 
-    void onLocated(Written target) {
-        targetStart = target.startOffset();
-        targetEnd = target.endOffset();
-        if (offset < 0 || offset > targetEnd) {
-            jumpTo(targetEnd);
-            reached = null;
-        } else if (offset < targetStart) {
-            jumpTo(targetStart);
+    /** The source does not know the last batch's epoch, so only the records can be compared. */
+    CopyPosition withoutEpoch() {
+        return with(false, copied.at(offset()), target, source).doubted();
+    }
+
+    CopyPosition located(Written log) {
+        var found = new Range(log.startOffset(), log.endOffset());
+        if (offset() < 0 || offset() > found.end()) {
+            return with(false, copied.at(found.end()), found, source).with(Pace.of(null));
         }
+        return with(
+                false, offset() < found.start() ? copied.at(found.start()) : copied, found, source);
     }
 
-    void jumpTo(long later) {
-        offset = later;
-        lastEpoch = UNKNOWN;
-        lastCrc = 0;
+    /** The source has responded to a fetch at {@link #fetchOffset}. */
+    CopyPosition fetched(long sourceStart, long stableOffset) {
+        // Records that were deleted during the fetch are found, and reported, by the next one.
+        long start = Math.max(source.start(), Math.min(sourceStart, fetchOffset()));
+        boolean isConfirmed = phase != Phase.PROBING && fetchOffset() == offset();
+        return with(isConfirmed, copied, target, new Range(start, stableOffset));
     }
 
-    void advance(Chunk chunk, long to) {
+    CopyPosition probing() {
+        return new CopyPosition(Phase.PROBING, copied, target, source, pace, problem);
+    }
+
+    /** The source has deleted the records before that offset. */
+    CopyPosition overtaken(long sourceStart) {
+        Copied next =
+                sourceStart > offset() ? copied.at(Math.min(sourceStart, target.end())) : copied;
+        return with(
+                false, next, target, new Range(sourceStart, Math.max(source.end(), sourceStart)));
+    }
+
+    /** The target has the chunk's records before that offset. */
+    CopyPosition advanced(Chunk chunk, long to) {
         Chunk.Batch last = chunk.containing(to - 1);
-        if (to > offset || (to == offset && last != null)) {
-            offset = to;
-            lastEpoch = last == null ? UNKNOWN : last.epoch();
-            lastCrc = last == null ? 0 : last.crc();
+        Copied next = to > offset() ? copied.at(to) : copied;
+        if (to >= offset() && last != null) {
+            next = new Copied(to, last.epoch(), last.crc(), copied.newestMs());
         }
-        isConfirmed = true;
+        return with(true, next, target, source);
+    }
+
+    /**
+     * @param chunk what was written up to that offset; null for a skip
+     */
+    CopyPosition written(@Nullable Chunk chunk, long to, long newestMs, Written log) {
+        Copied next = chunk == null ? copied.at(to) : advanced(chunk, to).copied;
+        return with(
+                chunk != null,
+                new Copied(next.offset(), next.lastEpoch(), next.lastCrc(), newestMs),
+                new Range(log.startOffset(), log.endOffset()),
+                source);
     }
 
     /**
@@ -136,49 +220,47 @@ final class CopyPosition {
      * transaction marker.
      */
     boolean contradicts(Chunk chunk, boolean isCompacted) {
-        Chunk.Batch last = lastEpoch < 0 ? null : chunk.containing(offset - 1);
+        Chunk.Batch last = copied.lastEpoch() < 0 ? null : chunk.containing(offset() - 1);
         return last != null
-                && (last.epoch() != lastEpoch
+                && (last.epoch() != copied.lastEpoch()
                         || (!isCompacted
                                 && last.crc() != 0
-                                && lastCrc != 0
-                                && last.crc() != lastCrc));
+                                && copied.lastCrc() != 0
+                                && last.crc() != copied.lastCrc()));
     }
 
     /**
      * @param read a time before the high watermark was read
      */
-    void onHighWatermark(long highWatermark, Moment read) {
-        if (markOffset >= 0 && offset >= markOffset && isConfirmed) {
-            reached = marked;
-            markOffset = UNKNOWN;
+    CopyPosition withHighWatermark(long highWatermark, Moment read) {
+        if (phase == Phase.COPYING && offset() >= highWatermark) {
+            return with(Pace.of(read));
         }
-        if (offset >= highWatermark && offset >= targetEnd && isConfirmed) {
-            reached = read;
-            markOffset = UNKNOWN;
-        } else if (markOffset < 0) {
-            markOffset = Math.max(highWatermark, targetEnd);
-            marked = read;
+        boolean hasMark = pace.markOffset() >= 0;
+        if (hasMark && !(isConfirmed() && offset() >= pace.markOffset())) {
+            return this;
         }
+        return with(
+                new Pace(
+                        hasMark ? pace.marked() : reached(),
+                        Math.max(highWatermark, target.end()),
+                        read));
     }
 
-    void diverge(String sentence) {
-        problem = new Problem(Problem.Kind.DIVERGENCE, sentence + REMEDY);
+    CopyPosition diverged(String sentence) {
+        return with(new Problem(Problem.Kind.DIVERGENCE, sentence + REMEDY));
     }
 
-    void onGap(long fromOffset, long endOffset, long nowMs) {
-        problem = new Problem(Problem.Kind.GAP, describeGap(fromOffset, endOffset), nowMs);
+    /** The source has deleted the records from the target's end to that offset. */
+    CopyPosition withGap(long endOffset, long nowMs) {
+        return with(new Problem(Problem.Kind.GAP, describeGap(target.end(), endOffset), nowMs));
     }
 
     /**
-     * Whether the source has deleted records that the target should have had.
-     *
-     * @param needsAllRecords false if an empty target may still begin at the source's start
+     * Whether the source has deleted records that the target lacks, and not as a matter of course.
      */
-    static boolean isGap(String topic, long targetEnd, long sourceStart, boolean needsAllRecords) {
-        return sourceStart > targetEnd
-                && (targetEnd > 0 || needsAllRecords)
-                && !topic.endsWith(PURGED_SUFFIX);
+    static boolean isGap(String topic, long targetEnd, long sourceStart) {
+        return sourceStart > targetEnd && !topic.endsWith(PURGED_SUFFIX);
     }
 
     static String describeGap(long fromOffset, long endOffset) {

@@ -8,6 +8,7 @@ import io.taffrail.copy.kafka.Logs;
 import io.taffrail.copy.kafka.Logs.Fetched;
 import io.taffrail.copy.kafka.Outcome;
 import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.mirror.CopyPosition.Phase;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Limits;
 import io.taffrail.kernel.runtime.Moment;
@@ -46,51 +47,74 @@ final class CopyStep {
     private final int fetchBytes;
     private long copiedBytes;
 
-    /** One partition during one step. */
-    static final class Item {
+    /**
+     * A partition that is lent to one step.
+     *
+     * @param turn distinguishes it from every other claim
+     * @param needsAllRecords false if an empty target may still begin at the source's start
+     */
+    record Claim(
+            long turn,
+            PartitionRef target,
+            PartitionCopy.Route route,
+            boolean isCompacted,
+            boolean needsAllRecords,
+            CopyPosition position,
+            Moment began) {}
+
+    /**
+     * What a step has done with one partition.
+     *
+     * @param hasSeenCompaction whether the source may have removed a tombstone that the target
+     *     lacks
+     * @param isServed whether the fetch had room for it
+     * @param mayContinue whether another step at once would not just repeat this one
+     */
+    record Result(
+            Claim claim,
+            CopyPosition position,
+            @Nullable String failure,
+            boolean hasSeenCompaction,
+            boolean isServed,
+            boolean mayContinue) {}
+
+    /** One partition while the step builds its result. */
+    private static final class Item {
+        final Claim claim;
         final PartitionRef target;
         final PartitionCopy.Route route;
-        final CopyPosition position;
-        final Moment began;
-
+        final boolean isCompacted;
+        CopyPosition position;
         @Nullable String failure;
-
-        /** Whether the source may have removed a tombstone that the target lacks. */
         boolean hasSeenCompaction;
-
-        /** Whether the fetch had room for it. */
         boolean isServed;
-
-        /** Whether another step at once would not just repeat this one. */
         boolean mayContinue;
+        long fetchOffset;
+        long highWatermark = CopyPosition.UNKNOWN;
+        @Nullable Chunk chunk;
 
-        private final boolean isCompacted;
-        private final boolean needsAllRecords;
-        private boolean isLocated;
-        private long fetchOffset;
-        private long highWatermark = CopyPosition.UNKNOWN;
-        private @Nullable Chunk chunk;
-
-        /**
-         * @param needsAllRecords see {@link CopyPosition#isGap}
-         */
-        Item(
-                PartitionRef target,
-                PartitionCopy.Route route,
-                boolean isCompacted,
-                boolean needsAllRecords,
-                CopyPosition position,
-                Moment began) {
-            this.target = target;
-            this.route = route;
-            this.isCompacted = isCompacted;
-            this.needsAllRecords = needsAllRecords;
-            this.position = position;
-            this.began = began;
+        Item(Claim claim) {
+            this.claim = claim;
+            this.target = claim.target();
+            this.route = claim.route();
+            this.isCompacted = claim.isCompacted();
+            this.position = claim.position();
         }
 
-        private boolean isActive() {
+        boolean isActive() {
             return failure == null && !position.hasDiverged();
+        }
+
+        boolean isIn(Phase phase) {
+            return position.phase() == phase;
+        }
+
+        Result result() {
+            CopyPosition next = failure == null ? position : position.doubted();
+            if (isActive() && highWatermark >= 0) {
+                next = next.withHighWatermark(highWatermark, claim.began());
+            }
+            return new Result(claim, next, failure, hasSeenCompaction, isServed, mayContinue);
         }
     }
 
@@ -100,10 +124,10 @@ final class CopyStep {
         void send(List<Item> some) throws IOException;
     }
 
-    CopyStep(Clusters clusters, List<Item> items) {
+    CopyStep(Clusters clusters, List<Claim> claims) {
         this.clusters = clusters;
         this.target = clusters.router().requests();
-        this.items = items;
+        this.items = claims.stream().map(Item::new).toList();
         this.sourceLeader = items.getFirst().route.from().address();
         this.targetLeader = items.getFirst().route.to().address();
         Limits limits = clusters.run().limits();
@@ -115,16 +139,16 @@ final class CopyStep {
     }
 
     /**
-     * @param release takes each item once, as early as possible
+     * @param release takes the result for each partition once, as early as possible
      * @return the bytes that were copied or compared
      */
-    long run(Consumer<List<Item>> release) {
-        attempt("target", items, item -> item.position.targetEnd < 0, this::locate);
+    long run(Consumer<List<Result>> release) {
+        attempt("target", items, item -> item.isIn(Phase.LOCATING), this::locate);
         List<Item> skipping =
                 items.stream()
-                        .filter(item -> item.isActive() && item.position.isSkipping())
+                        .filter(item -> item.isActive() && item.isIn(Phase.SKIPPING))
                         .toList();
-        attempt("source", items, item -> !item.position.isSkipping(), this::fetch);
+        attempt("source", items, item -> !item.isIn(Phase.SKIPPING), this::fetch);
         Map<Boolean, List<Item>> byWork =
                 items.stream()
                         .collect(
@@ -136,7 +160,7 @@ final class CopyStep {
         attempt(
                 "target",
                 busy,
-                item -> item.chunk != null && item.fetchOffset < item.position.targetEnd,
+                item -> item.chunk != null && item.fetchOffset < item.position.target().end(),
                 this::compare);
         attempt("target", busy, CopyStep::hasUnwritten, this::write);
         release.accept(finished(busy));
@@ -144,11 +168,8 @@ final class CopyStep {
     }
 
     private static boolean hasUnwritten(Item item) {
-        CopyPosition position = item.position;
         return item.chunk == null
-                || (position.isConfirmed
-                        && position.offset >= position.targetEnd
-                        && item.chunk.endOffset() > position.offset);
+                || (item.isIn(Phase.COPYING) && item.chunk.endOffset() > item.position.offset());
     }
 
     private static void attempt(
@@ -168,11 +189,17 @@ final class CopyStep {
         item.failure = "A request to the %s has failed: %s".formatted(side, why);
     }
 
-    private static List<Item> finished(List<Item> some) {
-        some.stream()
-                .filter(item -> item.isActive() && item.highWatermark >= 0)
-                .forEach(item -> item.position.onHighWatermark(item.highWatermark, item.began));
-        return some;
+    private static List<Result> finished(List<Item> some) {
+        return some.stream().map(Item::result).toList();
+    }
+
+    /** A batch that cannot be read stops only its own partition. */
+    private static void convert(Item item, Runnable conversion) {
+        try {
+            conversion.run();
+        } catch (CopyException e) {
+            item.failure = String.valueOf(e.getMessage());
+        }
     }
 
     /** An empty write returns the end of the log once all of it is replicated. */
@@ -185,8 +212,7 @@ final class CopyStep {
             if (outcome.hasFailed()) {
                 fail(item, "target", outcome.reason());
             } else {
-                item.position.onLocated(outcome.value());
-                item.isLocated = true;
+                item.position = item.position.located(outcome.value());
             }
         }
     }
@@ -201,7 +227,7 @@ final class CopyStep {
                             item.route.from().epoch(),
                             item.fetchOffset,
                             item.position.fetchEpoch(),
-                            item.position.isProbing ? 0 : fetchBytes / Math.min(2, some.size())));
+                            item.isIn(Phase.PROBING) ? 0 : fetchBytes / Math.min(2, some.size())));
         }
         var outcomes = clusters.source().fetch(sourceLeader, reads, fetchBytes);
         List<Item> outside = new ArrayList<>();
@@ -230,7 +256,7 @@ final class CopyStep {
 
     /** A replica that was copied from a compacted log lacks the epochs that had no records left. */
     private static void onMismatched(Item item, Fetched fetched) {
-        if (item.isCompacted && fetched.epochEndOffset() >= item.position.offset) {
+        if (item.isCompacted && fetched.epochEndOffset() >= item.position.offset()) {
             onEpochUnknown(item);
         } else {
             onTruncated(item);
@@ -239,17 +265,14 @@ final class CopyStep {
 
     /** Only the records can be compared. */
     private static void onEpochUnknown(Item item) {
-        item.position.jumpTo(item.position.offset);
-        item.position.doubt();
+        item.position = item.position.withoutEpoch();
         item.hasSeenCompaction = item.isCompacted;
     }
 
     private void take(Item item, Fetched fetched) throws IOException {
         CopyPosition position = item.position;
-        position.sourceStart = Math.max(position.sourceStart, fetched.startOffset());
-        position.sourceEnd = fetched.stableOffset();
-        if (position.isProbing) {
-            position.isProbing = false;
+        if (item.isIn(Phase.PROBING)) {
+            item.position = position.fetched(fetched.startOffset(), fetched.stableOffset());
             item.mayContinue = false;
             return;
         }
@@ -261,7 +284,7 @@ final class CopyStep {
             return;
         }
         item.highWatermark = fetched.highWatermark();
-        position.isConfirmed |= item.fetchOffset == position.offset;
+        item.position = position.fetched(fetched.startOffset(), fetched.stableOffset());
         if (chunk.endOffset() > item.fetchOffset) {
             item.chunk = chunk;
             item.isServed = true;
@@ -269,11 +292,11 @@ final class CopyStep {
             // In Taffrail, empty batches can also be the transaction markers of a former standby.
             item.hasSeenCompaction =
                     chunk.isCompacted()
-                            && chunk.endOffset() > position.offset
+                            && chunk.endOffset() > position.offset()
                             && (item.isCompacted || clusters.source().hasHoles(sourceLeader));
-        } else {
+        } else if (fetched.highWatermark() < position.target().end()) {
             // A new leader can report lower offsets for a moment, but rejects only those it lacks.
-            position.isProbing = fetched.highWatermark() < position.targetEnd;
+            item.position = item.position.probing();
         }
     }
 
@@ -324,7 +347,7 @@ final class CopyStep {
                         "source",
                         (start.hasFailed() ? start : end.hasFailed() ? end : check).reason());
             } else if (start.value() > item.fetchOffset) {
-                item.position.sourceEnd = Math.max(item.position.sourceEnd, start.value());
+
                 onDeleted(item, start.value());
             } else if (end.value() < item.fetchOffset) {
                 onTruncated(item);
@@ -335,33 +358,30 @@ final class CopyStep {
     }
 
     private static void onTruncated(Item item) {
-        item.position.diverge(
-                "The source has lost records before offset %d, which the target has."
-                        .formatted(item.position.targetEnd));
+        item.position =
+                item.position.diverged(
+                        "The source has lost records before offset %d, which the target has."
+                                .formatted(item.position.target().end()));
     }
 
     private void onDeleted(Item item, long startOffset) {
         CopyPosition position = item.position;
         item.mayContinue = true;
-        position.isProbing = false;
-        if (startOffset > position.targetEnd && !item.isLocated) {
+        long targetEnd = position.target().end();
+        if (startOffset > targetEnd && item.claim.position().phase() != Phase.LOCATING) {
             // Another mirror may have copied the records.
-            position.doubt();
+            item.position = position.doubted();
             return;
         }
-        if (CopyPosition.isGap(
-                item.target.topic(), position.targetEnd, startOffset, item.needsAllRecords)) {
-            reportGap(position, startOffset);
+        if (CopyPosition.isGap(item.target.topic(), targetEnd, startOffset)
+                && (targetEnd > 0 || item.claim.needsAllRecords())) {
+            reportGap(item, startOffset);
         }
-        position.sourceStart = startOffset;
-        if (startOffset > position.offset) {
-            position.jumpTo(Math.min(startOffset, position.targetEnd));
-        }
-        position.isConfirmed = false;
+        item.position = item.position.overtaken(startOffset);
     }
 
-    private void reportGap(CopyPosition position, long startOffset) {
-        position.onGap(position.targetEnd, startOffset, clusters.run().nowMs());
+    private void reportGap(Item item, long startOffset) {
+        item.position = item.position.withGap(startOffset, clusters.run().nowMs());
     }
 
     /** Compares the fetched records with those that the target already has. */
@@ -403,13 +423,15 @@ final class CopyStep {
 
     private void compare(Item item, Chunk original, Chunk copy) {
         CopyPosition position = item.position;
-        long to = Math.min(position.targetEnd, Math.min(original.endOffset(), copy.endOffset()));
+        long to =
+                Math.min(position.target().end(), Math.min(original.endOffset(), copy.endOffset()));
         if (differs(item, original, copy, to)) {
-            position.diverge(
-                    "The source has lost records before offset %d, and has others in their place."
-                            .formatted(to));
+            item.position =
+                    position.diverged(
+                            "The source has lost records before offset %d, and has others in their place."
+                                    .formatted(to));
         } else {
-            position.advance(original, to);
+            item.position = position.advanced(original, to);
             copiedBytes += copy.sizeBytes();
         }
     }
@@ -433,20 +455,25 @@ final class CopyStep {
         for (Item item : some) {
             CopyPosition position = item.position;
             List<ByteBuffer> pieces = new ArrayList<>();
-            var log = new RestoredBatches(position.offset, position.newestMs, pieces::add);
+            var log =
+                    new RestoredBatches(
+                            position.offset(), position.copied().newestMs(), pieces::add);
             if (item.chunk == null) {
                 log.fillTo(
                         Math.min(
-                                position.sourceStart,
-                                position.offset + SKIPPED_OFFSETS_MAX / some.size()));
+                                position.source().start(),
+                                position.offset() + SKIPPED_OFFSETS_MAX / some.size()));
             } else {
-                item.chunk.addTo(log);
+                Chunk chunk = item.chunk;
+                convert(item, () -> chunk.addTo(log));
             }
-            logs.put(item.target, log);
-            batches.put(item.target, Rebatching.joined(pieces));
+            if (item.isActive()) {
+                logs.put(item.target, log);
+                batches.put(item.target, Rebatching.joined(pieces));
+            }
         }
         var outcomes = target.restore(targetLeader, batches, WRITE_TIMEOUT_MS);
-        for (Item item : some) {
+        for (Item item : some.stream().filter(Item::isActive).toList()) {
             Outcome<Written> outcome = Objects.requireNonNull(outcomes.get(item.target));
             if (outcome.hasFailed()) {
                 fail(item, "target", outcome.reason());
@@ -458,15 +485,8 @@ final class CopyStep {
     }
 
     private static void onWritten(Item item, RestoredBatches log, Written written) {
-        CopyPosition position = item.position;
-        if (item.chunk == null) {
-            position.jumpTo(log.nextOffset());
-            item.mayContinue = true;
-        } else {
-            position.advance(item.chunk, log.nextOffset());
-        }
-        position.newestMs = log.newestMs();
-        position.targetStart = written.startOffset();
-        position.targetEnd = written.endOffset();
+        item.mayContinue |= item.chunk == null;
+        item.position =
+                item.position.written(item.chunk, log.nextOffset(), log.newestMs(), written);
     }
 }

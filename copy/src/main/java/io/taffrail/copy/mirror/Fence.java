@@ -50,11 +50,7 @@ final class Fence {
                                             "Topic %s has been deleted in the target.",
                                             topic.name());
                                 }
-                                changes.add(
-                                        new Change(
-                                                topic.name(),
-                                                Map.of(),
-                                                Set.of(MirrorConfigs.IN_PROGRESS)));
+                                changes.add(promotionOf(topic, image));
                             }
                             return new TopicChanges(router).configure(changes);
                         });
@@ -63,6 +59,16 @@ final class Fence {
                     "These topics were not promoted: %s. %s",
                     Names.listed(rejected.keySet()), rejected.values().iterator().next());
         }
+    }
+
+    private static Change promotionOf(MirroredTopic topic, MetadataImage image) {
+        String name = MirrorConfigs.IN_PROGRESS;
+        return Primary.isStandby(image)
+                ? new Change(
+                        topic.name(),
+                        Map.of(name, MirrorConfigs.promotionOf(topic.image())),
+                        Set.of())
+                : new Change(topic.name(), Map.of(), Set.of(name));
     }
 
     /**

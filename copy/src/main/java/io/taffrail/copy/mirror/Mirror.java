@@ -1,23 +1,30 @@
 package io.taffrail.copy.mirror;
 
+import io.taffrail.copy.Names;
 import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.Logs;
 import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.kafka.TopicChanges;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.mirror.MirrorReport.Kind;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.runtime.Moment;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a cluster continuously. All of its state is in the target, so it can be killed at any
@@ -26,6 +33,7 @@ import java.util.stream.Collectors;
 public final class Mirror {
 
     private static final long POSITIONS_MS = 1_000;
+    private static final long QUEUES_MS = 2_000;
     private static final long ACCESS_MS = 10_000;
 
     /** How long the offsets of groups wait for the records that were written before them. */
@@ -33,6 +41,7 @@ public final class Mirror {
 
     private final Clusters clusters;
     private final MirrorOptions options;
+    private final String sourceAddress;
     private final int workers;
     private final Run run;
     private final Tasks tasks;
@@ -40,12 +49,19 @@ public final class Mirror {
     /**
      * @param action {@code create}, {@code continue} or {@code skip}
      * @param records an upper limit of those that are still to be copied
+     * @param sizeBytes on the disks of the source's leaders, or null if it is not known
      */
     public record PlannedTopic(
-            String name, String action, int partitions, int replicas, long records) {}
+            String name,
+            String action,
+            int partitions,
+            int replicas,
+            long records,
+            @Nullable Long sizeBytes) {}
 
     /** What a mirror would copy. */
-    public record Plan(List<PlannedTopic> topics, int groups, int acls, int quotas) {}
+    public record Plan(
+            List<PlannedTopic> topics, int groups, int queues, int acls, int quotas, int users) {}
 
     /**
      * @param workers how many fetches and writes can be in progress
@@ -60,6 +76,10 @@ public final class Mirror {
             Consumer<String> notes) {
         this.clusters = Clusters.of(source, target, run, notes);
         this.options = options;
+        this.sourceAddress =
+                source.bootstrapServers().stream()
+                        .map(Object::toString)
+                        .collect(Collectors.joining(","));
         this.workers = workers;
         this.run = run;
         this.tasks = new Tasks(run, clusters.notes());
@@ -67,24 +87,39 @@ public final class Mirror {
 
     /** Returns after {@link #stop}. It throws only if it cannot start. */
     public void run() {
+        run.progress().describe("starting the mirror");
         Router.Metadata target = connect();
         try (var copier = new Copier(clusters, target, options::copies, workers, tasks)) {
-            copier.start();
+            List<Kind> kinds =
+                    new ArrayList<>(
+                            List.of(Kind.RECORDS, Kind.GROUPS, Kind.QUEUES, Kind.IDEMPOTENCY_KEYS));
+            if (options.withAcls()) {
+                kinds.add(Kind.ACCESS);
+            }
+            UUID id = options.mirrorId(clusters.source().layout().clusterId());
+            copier.start(new Copier.Reporter(id, sourceAddress, run.nowMs(), kinds));
             var positions = new PositionCopy(clusters, options, copier.copies());
-            tasks.repeat(
-                    "copy the positions",
+            repeat(
+                    copier,
+                    Kind.GROUPS,
                     POSITIONS_MS,
                     () -> copyPositions(positions, copier.copies()));
-            var access = new AccessCopy(clusters);
-            tasks.repeat(
-                    "copy ACLs and quotas",
-                    ACCESS_MS,
-                    () -> {
-                        // After the last promotion, they belong to the target's operators.
-                        if (options.withAcls() && !copier.copies().views().isEmpty()) {
-                            access.copy(false);
-                        }
-                    });
+            var sourceQueues = new SourceQueues(clusters, options);
+            var queues = new QueueCopy(clusters, options, copier.copies());
+            repeat(
+                    copier,
+                    Kind.QUEUES,
+                    QUEUES_MS,
+                    () -> copyQueues(sourceQueues, queues, copier.copies()));
+            var keys = new KeyCopy(clusters, copier.statusLog());
+            repeat(copier, Kind.IDEMPOTENCY_KEYS, QUEUES_MS, () -> copyKeys(keys, copier));
+            if (options.withAcls()) {
+                repeat(
+                        copier,
+                        Kind.ACCESS,
+                        ACCESS_MS,
+                        new AccessCopy(clusters, options, copier.statusLog(), false)::copy);
+            }
             while (!tasks.isStopped()) {
                 tasks.pause(ACCESS_MS);
             }
@@ -119,52 +154,96 @@ public final class Mirror {
         return target;
     }
 
-    private void copyPositions(PositionCopy positions, PartitionCopies copies) throws IOException {
+    /** After the last promotion, everything belongs to the target's clients and operators. */
+    private void repeat(Copier copier, Kind kind, long pauseMs, PartStates.Copy copy) {
+        tasks.start(() -> {
+            while (!tasks.isStopped()) {
+                boolean hasTopics = !copier.copies().views().isEmpty();
+                if (hasTopics) {
+                    copier.parts().run(kind, copy);
+                }
+                tasks.pause(hasTopics ? pauseMs : POSITIONS_MS);
+            }
+        });
+    }
+
+    private static Set<String> topicsOf(List<PartitionCopies.View> views) {
+        return views.stream().map(each -> each.target().topic()).collect(Collectors.toSet());
+    }
+
+    private Round copyPositions(PositionCopy positions, PartitionCopies copies) throws IOException {
         List<PartitionCopies.View> before = copies.views();
-        Set<String> topics =
-                before.stream().map(each -> each.target().topic()).collect(Collectors.toSet());
-        if (topics.isEmpty()) {
-            return;
-        }
         try {
-            copyGroups(positions, copies, topics);
+            PositionCopy.Snapshot groups = positions.read(topicsOf(before)::contains, false);
+            if (!groups.offsets().isEmpty()) {
+                awaitRecords(copies);
+            }
+            PositionCopy.Result result = positions.commit(groups);
+            result.active.forEach(group ->
+                    clusters.notes()
+                            .add(PositionCopy.omission(group, "it has members in the target.")));
+            return result.round();
         } finally {
             // Nothing else frees the target's disks.
             positions.moveStarts(before);
         }
     }
 
-    private void copyGroups(PositionCopy positions, PartitionCopies copies, Set<String> topics)
+    private Round copyQueues(SourceQueues source, QueueCopy queues, PartitionCopies copies)
             throws IOException {
-        PositionCopy.Snapshot groups = positions.read(topics::contains, false);
-        if (!groups.offsets().isEmpty()) {
+        SourceQueues.Snapshot snapshot = source.read(topicsOf(copies.views()), false);
+        if (!snapshot.queues().isEmpty()) {
             awaitRecords(copies);
         }
-        BiConsumer<String, String> omit =
-                (group, why) ->
-                        clusters.notes()
-                                .add(
-                                        "The offsets of group %s are not copied: %s"
-                                                .formatted(group, why));
-        groups.unreadable().forEach(omit);
-        PositionCopy.Result result = positions.commit(groups);
-        result.rejected().forEach(omit);
-        result.active().forEach(group -> omit.accept(group, "it has members in the target."));
+        return queues.copy(snapshot);
     }
 
     /** An application that has committed an offset does not produce that output again. */
     private void awaitRecords(PartitionCopies copies) {
         Moment read = run.now();
         long untilMs = run.stopwatchMs() + RECORDS_FIRST_MS;
-        while (!tasks.isStopped()
-                && run.stopwatchMs() < untilMs
-                && copies.views().stream()
-                        .anyMatch(each ->
-                                !each.isStopped()
-                                        && (each.reached() == null
-                                                || each.reached().msSince(read) < 0))) {
+        while (!tasks.isStopped() && run.stopwatchMs() < untilMs && !copies.haveReached(read)) {
             tasks.pause(PartitionCopies.POLL_MS / 2);
         }
+    }
+
+    /** Once a topic is promoted, a key of the source can refer to records that are never copied. */
+    private Round copyKeys(KeyCopy keys, Copier copier) throws IOException {
+        KeyCopy.Records areMirrored =
+                () -> MirroredTopic.firstMoved(clusters, copier.statusLog().statuses()) == null;
+        if (!clusters.source().isTaffrail() || !areMirrored.await()) {
+            return Round.OFF;
+        }
+        return keys.copy(() -> {
+            Moment read = run.now();
+            while (!copier.hasReached(read) || !haveOthersReached(read, copier.statusLog())) {
+                if (tasks.isStopped()) {
+                    throw new IOException("the mirror is stopping");
+                }
+                tasks.pause(PartitionCopies.POLL_MS / 2);
+            }
+            return areMirrored.await();
+        });
+    }
+
+    /** Whether the mirrors of the source's other topics have the records as of that time. */
+    private boolean haveOthersReached(Moment time, StatusLog log) {
+        Layout source = clusters.source().layout();
+        return MirroredTopic.allIn(new Router.Metadata(clusters.router().image(), Map.of()))
+                .stream()
+                .filter(topic ->
+                        !topic.isPromoted()
+                                && topic.isFrom(source)
+                                && !options.copies(topic.name()))
+                .map(topic -> Optional.ofNullable(log.statuses().get(topic.image().id())))
+                .allMatch(status -> status.filter(each -> hasReached(each, time)).isPresent());
+    }
+
+    private static boolean hasReached(MirrorStatus status, Moment time) {
+        return status.partitions().stream()
+                .allMatch(each ->
+                        each.copiedUpToMs() >= time.wallMs()
+                                || MirroredTopic.stops(each.problem()));
     }
 
     /** Changes nothing. */
@@ -198,26 +277,34 @@ public final class Mirror {
                                 () ->
                                         new PositionCopy(clusters, options, copier.copies())
                                                 .read(copied::contains, false));
-        groups.unreadable()
-                .forEach((group, why) ->
-                        clusters.notes()
-                                .add(
-                                        "The offsets of group %s are not copied: %s"
-                                                .formatted(group, why)));
-        var access = new AccessCopy(clusters);
+        Notes notes = clusters.notes();
+        groups.unreadable().forEach((group, why) -> notes.add(PositionCopy.problem(group, why)));
+        SourceQueues.Snapshot queues =
+                clusters.source()
+                        .retry(
+                                "read the queues",
+                                () -> new SourceQueues(clusters, options).read(copied, false));
+        queues.read().problems().forEach(notes::add);
+        var access = new AccessCopy(clusters, options, copier.statusLog(), true);
         if (options.withAcls()) {
+            copier.statusLog().read();
             clusters.source()
-                    .retry(
-                            "read ACLs and quotas",
-                            () -> {
-                                access.copy(true);
-                                return true;
-                            });
+                    .retry("read the access control", () -> access.copy().orThrow())
+                    .problems()
+                    .forEach(notes::add);
         }
-        clusters.notes()
-                .add(
-                        "Users, passwords and cluster settings are not copied. Create them in the target.");
-        return new Plan(topics, groups.offsets().size(), access.aclCount(), access.quotaCount());
+        notes.add(
+                queues.image() == null
+                        ? "Users, passwords and cluster settings are not copied. Create them in the target."
+                        : "Cluster settings are not copied. Set them in the target.");
+        AccessCopy.Counts counts = access.counts();
+        return new Plan(
+                topics,
+                groups.offsets().size(),
+                queues.queues().size(),
+                counts.acls(),
+                counts.quotas(),
+                counts.users());
     }
 
     private List<PlannedTopic> describe(TopicPlan plan, Router.Metadata target) {
@@ -252,6 +339,19 @@ public final class Mirror {
                                     copied.getOrDefault(List.of(each.topic(), each.number()), 0L));
                     records.merge(each.topic(), Math.max(0, end - from), Long::sum);
                 });
+        List<String> internal =
+                source.topics().values().stream()
+                        .filter(topic ->
+                                options.copies(topic.name()) && TopicPlan.isInternal(topic))
+                        .map(PublicCluster.Topic::name)
+                        .toList();
+        if (!internal.isEmpty()) {
+            clusters.notes()
+                    .add(
+                            "These topics are skipped, because they are internal: %s."
+                                    .formatted(Names.listed(internal)));
+        }
+        Map<String, Long> sizes = clusters.source().sizes();
         return source.topics().values().stream()
                 .filter(topic -> options.copies(topic.name()))
                 .map(topic ->
@@ -264,7 +364,8 @@ public final class Mirror {
                                                 : "continue",
                                 topic.partitions(),
                                 replicas.getOrDefault(topic.name(), 0),
-                                records.getOrDefault(topic.name(), 0L)))
+                                records.getOrDefault(topic.name(), 0L),
+                                sizes.get(topic.name())))
                 .toList();
     }
 }

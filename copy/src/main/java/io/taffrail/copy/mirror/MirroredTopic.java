@@ -7,10 +7,13 @@ import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +56,34 @@ record MirroredTopic(
                 policy.contains("compact"));
     }
 
+    /**
+     * A topic of the source whose clients have moved to the target, or null. One that was promoted
+     * because its copy had stopped does not count: the rest is still a standby.
+     */
+    static @Nullable String firstMoved(Clusters clusters, Map<UUID, MirrorStatus> statuses)
+            throws IOException {
+        Layout source = clusters.source().layout();
+        return allIn(clusters.router().refresh()).stream()
+                .filter(topic -> topic.isPromoted() && topic.isFrom(source))
+                .filter(topic -> !hasStopped(statuses.get(topic.image().id())))
+                .map(MirroredTopic::name)
+                .findFirst()
+                .orElse(null);
+    }
+
+    static boolean hasStopped(@Nullable MirrorStatus status) {
+        return status != null
+                && status.partitions().stream().anyMatch(each -> stops(each.problem()));
+    }
+
+    static boolean stops(@Nullable Problem problem) {
+        return problem != null
+                && switch (problem.kind()) {
+                    case DIVERGENCE, SOURCE_RECREATED, SOURCE_DELETED -> true;
+                    case GAP, OTHER -> false;
+                };
+    }
+
     /** The value of {@link MirrorConfigs#SOURCE}. */
     static String sourceText(Layout source, PublicCluster.Topic topic) {
         return source.clusterId() + "/" + idOf(topic);
@@ -90,6 +121,7 @@ record MirroredTopic(
                         "The source has deleted the topic and created it again. Delete it in the target to copy the new one.")
                 : new Problem(
                         Problem.Kind.SOURCE_DELETED,
-                        "The source has deleted the topic, or no longer lets this user describe it. Delete it in the target, or keep it with `taffrail mirror promote --force`.");
+                        "The source has deleted the topic, or no longer lets this user describe it. Delete it in the target, or keep it with `taffrail mirror promote --force --topics %s`."
+                                .formatted(name()));
     }
 }

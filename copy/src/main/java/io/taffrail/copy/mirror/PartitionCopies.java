@@ -31,6 +31,10 @@ final class PartitionCopies {
     /** A partition that has caught up is read at these times, together with the others. */
     static final long POLL_MS = 250;
 
+    /** One that has been idle for a while is read less often, because each fetch names it. */
+    private static final long IDLE_POLL_MS = 4 * POLL_MS;
+
+    private static final long IDLE_AFTER_MS = 30_000;
     private static final int CLAIMED_MAX = 2_000;
     private static final Backoff RETRIES = new Backoff(POLL_MS, 2_000);
 
@@ -145,19 +149,17 @@ final class PartitionCopies {
      * Lends partitions with the same two leaders to a worker. No broker gets more than half of the
      * workers, and failing partitions are copied separately, so that neither delays the others.
      *
-     * @return empty if none is due. Otherwise, the first item is the one that has waited longest
+     * @return empty if none is due. Otherwise, the first is the one that has waited longest
      */
-    synchronized List<CopyStep.Item> claim(int workers) {
+    synchronized List<CopyStep.Claim> claim(int workers) {
         long nowMs = run.stopwatchMs();
         int loadMax = Math.max(1, workers / 2);
         List<PartitionCopy> due = new ArrayList<>();
         for (PartitionCopy copy : copies.values()) {
             PartitionCopy.Route route = copy.route;
             if (route != null
-                    && copy.item == null
+                    && copy.isFree()
                     && copy.readyMs <= nowMs
-                    && !copy.isStopped()
-                    && !copy.isGapUnreported
                     && sourceLoad.getOrDefault(route.from().address(), 0) < loadMax
                     && targetLoad.getOrDefault(route.to().address(), 0) < loadMax) {
                 due.add(copy);
@@ -168,7 +170,7 @@ final class PartitionCopies {
         }
         due.sort(Comparator.comparingLong(copy -> copy.claimedTurn));
         PartitionCopy oldest = due.getFirst();
-        List<CopyStep.Item> items =
+        List<CopyStep.Claim> claims =
                 inOrder(
                                 due.stream()
                                         .filter(copy -> canShareStep(copy, oldest))
@@ -177,8 +179,8 @@ final class PartitionCopies {
                         .stream()
                         .map(this::lend)
                         .toList();
-        addLoad(items.getFirst(), 1);
-        return items;
+        addLoad(claims.getFirst(), 1);
+        return claims;
     }
 
     private static boolean canShareStep(PartitionCopy one, PartitionCopy other) {
@@ -196,44 +198,45 @@ final class PartitionCopies {
     private static List<PartitionCopy> inOrder(List<PartitionCopy> claimed) {
         PartitionCopy first =
                 claimed.stream()
-                        .filter(copy -> copy.position.isBehind())
+                        .filter(copy -> copy.position().isBehind())
                         .min(Comparator.comparingLong(copy -> copy.servedTurn))
                         .orElse(null);
         return claimed.stream()
                 .sorted(
                         Comparator.comparingInt((PartitionCopy copy) ->
-                                        copy.equals(first) ? 0 : copy.position.isBehind() ? 2 : 1)
+                                        copy.equals(first) ? 0 : copy.position().isBehind() ? 2 : 1)
                                 .thenComparingLong(copy -> copy.servedTurn))
                 .toList();
     }
 
-    private CopyStep.Item lend(PartitionCopy copy) {
-        var item =
-                new CopyStep.Item(
+    private CopyStep.Claim lend(PartitionCopy copy) {
+        copy.claimedTurn = ++turn;
+        var claim =
+                new CopyStep.Claim(
+                        turn,
                         copy.target,
                         Objects.requireNonNull(copy.route),
                         copy.topic.isCompacted(),
                         copy.needsAllRecords(),
-                        copy.position.copy(),
+                        copy.position(),
                         run.now());
-        copy.item = item;
-        copy.claimedTurn = ++turn;
-        return item;
+        copy.claim = claim;
+        return claim;
     }
 
-    private void addLoad(CopyStep.Item item, int steps) {
-        sourceLoad.merge(item.route.from().address(), steps, Integer::sum);
-        targetLoad.merge(item.route.to().address(), steps, Integer::sum);
+    private void addLoad(CopyStep.Claim claim, int steps) {
+        sourceLoad.merge(claim.route().from().address(), steps, Integer::sum);
+        targetLoad.merge(claim.route().to().address(), steps, Integer::sum);
     }
 
     /** Takes back partitions that a step has finished with. */
-    void release(List<CopyStep.Item> items) {
+    void release(List<CopyStep.Result> results) {
         boolean isAnyDue = false;
         synchronized (this) {
-            for (CopyStep.Item item : items) {
-                PartitionCopy copy = copies.get(item.target);
-                if (copy != null && item.equals(copy.item)) {
-                    isAnyDue |= release(copy, item);
+            for (CopyStep.Result result : results) {
+                PartitionCopy copy = copies.get(result.claim().target());
+                if (copy != null && result.claim().equals(copy.claim)) {
+                    isAnyDue |= release(copy, result);
                 }
             }
         }
@@ -242,29 +245,21 @@ final class PartitionCopies {
         }
     }
 
-    private boolean release(PartitionCopy copy, CopyStep.Item item) {
-        copy.item = null;
-        copy.servedTurn = item.isServed ? ++turn : copy.servedTurn;
-        if (item.hasSeenCompaction) {
-            copy.onCompactionSeen(item.began);
-        }
-        copy.onStep(item.position, run.nowMs());
-        String failure = item.failure;
-        if (failure == null) {
-            copy.failures = 0;
-        } else {
-            copy.position.doubt();
-            copy.onFailure(failure, run.stopwatchMs());
-            hasFailures = true;
-        }
-        boolean isDue = failure == null && item.mayContinue && copy.position.isBehind();
-        long pauseMs = failure == null ? POLL_MS : RETRIES.delayMs(copy.failures);
-        copy.readyMs = isDue ? 0 : Math.floorDiv(run.stopwatchMs() + pauseMs, POLL_MS) * POLL_MS;
+    private boolean release(PartitionCopy copy, CopyStep.Result result) {
+        Moment now = run.now();
+        boolean hasFailed = result.failure() != null;
+        copy.servedTurn = result.isServed() ? ++turn : copy.servedTurn;
+        copy.onStep(result, now);
+        hasFailures |= hasFailed;
+        boolean isDue = !hasFailed && result.mayContinue() && copy.position().isBehind();
+        long pollMs = copy.idleMs(now.stopwatchMs()) > IDLE_AFTER_MS ? IDLE_POLL_MS : POLL_MS;
+        long pauseMs = hasFailed ? RETRIES.delayMs(copy.failures) : pollMs;
+        copy.readyMs = isDue ? 0 : Math.floorDiv(now.stopwatchMs() + pauseMs, pollMs) * pollMs;
         return isDue;
     }
 
-    /** Ends the step that began with this item. */
-    synchronized void finish(CopyStep.Item first) {
+    /** Ends the step that began with this claim. */
+    synchronized void finish(CopyStep.Claim first) {
         addLoad(first, -1);
     }
 
@@ -290,7 +285,7 @@ final class PartitionCopies {
         return new Audit(
                 Objects.requireNonNull(copy.route).source(),
                 copy.target,
-                Objects.requireNonNull(copy.position.reached));
+                Objects.requireNonNull(copy.position().reached()));
     }
 
     /**
@@ -307,12 +302,13 @@ final class PartitionCopies {
      * The status of each topic, by its id.
      *
      * @param reported what the log has, possibly from another mirror
+     * @param read a time before that was read
      */
-    synchronized Map<UUID, MirrorStatus> statuses(Map<UUID, MirrorStatus> reported) {
+    synchronized Map<UUID, MirrorStatus> statuses(Moment read, Map<UUID, MirrorStatus> reported) {
         Moment now = run.now();
         Map<UUID, List<MirrorStatus.Partition>> partitions = new LinkedHashMap<>();
         for (PartitionCopy copy : copies.values()) {
-            copy.adopt(statusOf(copy.target, reported).problem(), now.wallMs());
+            copy.adopt(statusOf(copy.target, reported), read);
             partitions
                     .computeIfAbsent(copy.target.topicId(), _ -> new ArrayList<>())
                     .add(copy.status(now));
@@ -324,8 +320,7 @@ final class PartitionCopies {
 
     synchronized void onReported(Map<UUID, MirrorStatus> statuses) {
         for (PartitionCopy copy : copies.values()) {
-            Problem problem = statusOf(copy.target, statuses).problem();
-            copy.isGapUnreported &= problem == null || problem.kind() != Problem.Kind.GAP;
+            copy.onReported(statusOf(copy.target, statuses).problem());
         }
     }
 
@@ -336,6 +331,15 @@ final class PartitionCopies {
         }
     }
 
+    /** Whether all that have not stopped have the records that the source had at that time. */
+    synchronized boolean haveReached(Moment time) {
+        return copies.values().stream()
+                .allMatch(copy ->
+                        copy.isStopped()
+                                || (copy.position().reached() instanceof Moment reached
+                                        && reached.msSince(time) >= 0));
+    }
+
     synchronized List<View> views() {
         Moment now = run.now();
         return copies.values().stream()
@@ -344,10 +348,10 @@ final class PartitionCopies {
                                 copy.target,
                                 copy.isStopped(),
                                 copy.isSettled(),
-                                copy.position.offset,
-                                copy.position.sourceStart,
-                                Math.max(copy.position.targetStart, copy.movedStart),
-                                copy.position.reached,
+                                copy.position().offset(),
+                                copy.position().source().start(),
+                                Math.max(copy.position().target().start(), copy.movedStart),
+                                copy.position().reached(),
                                 copy.problem(now)))
                 .toList();
     }

@@ -18,22 +18,28 @@ final class PartitionCopy {
 
     final PartitionRef target;
     MirroredTopic topic;
-    CopyPosition position = new CopyPosition();
+    private CopyPosition position;
     @Nullable Route route;
 
     /** The source's topic is gone. */
     @Nullable Problem topicProblem;
 
     /** The step that is working on the partition. */
-    CopyStep.@Nullable Item item;
+    CopyStep.@Nullable Claim claim;
 
     long readyMs;
     long claimedTurn;
     long servedTurn;
     int failures;
 
-    /** A gap is skipped only once it is in the status, so that a crash cannot hide it. */
-    boolean isGapUnreported;
+    /**
+     * When a gap was found that is not in the status yet, or null. It is skipped only afterwards,
+     * so that a crash cannot hide it.
+     */
+    private @Nullable Moment unreportedGap;
+
+    /** When the source last had a record to copy. */
+    private long busyMs;
 
     /** Like {@link CopyPosition#reached}, but also the tombstones are known to be complete. */
     long copiedUpToMs = CopyPosition.UNKNOWN;
@@ -63,19 +69,30 @@ final class PartitionCopy {
         this.target = target;
         this.isAdded = isAdded;
         this.topic = topic;
-        position.offset = earlier.copiedEndOffset();
-        position.lastEpoch = earlier.lastEpoch();
-        position.lastCrc = earlier.lastCrc();
-        position.sourceEnd = earlier.sourceEndOffset();
+        position = CopyPosition.of(earlier);
+        busyMs = now.stopwatchMs();
         copiedUpToMs = earlier.copiedUpToMs();
-        adopt(earlier.problem(), now.wallMs());
+        adopt(earlier, now);
         if (topic.isCompacted() && earlier.copiedEndOffset() != 0 && earlier.lastCrc() == 0) {
             // An earlier process may have left an audit undone.
             onCompactionSeen(now);
         }
     }
 
-    /** See {@link CopyPosition#isGap}. */
+    CopyPosition position() {
+        return position;
+    }
+
+    /** Whether a step can be started, apart from its time. */
+    boolean isFree() {
+        return claim == null && !isStopped() && unreportedGap == null;
+    }
+
+    long idleMs(long stopwatchMs) {
+        return stopwatchMs - busyMs;
+    }
+
+    /** Until it has first caught up, a copy only starts later if the source deletes records. */
     boolean needsAllRecords() {
         return isAdded || copiedUpToMs >= 0;
     }
@@ -89,27 +106,39 @@ final class PartitionCopy {
     }
 
     boolean isSettled() {
-        return position.reached != null && !position.isBehind() && isAudited();
+        return position.reached() != null && !position.isBehind() && isAudited();
     }
 
     /** The result of the step that is in progress is ignored. */
     void revoke() {
-        item = null;
-        position.doubt();
+        claim = null;
+        position = position.doubted();
     }
 
-    /** Keeps a gap or a divergence that another process has reported. */
-    void adopt(@Nullable Problem reported, long nowMs) {
+    /**
+     * Keeps the time, a gap or a divergence that another process has reported.
+     *
+     * @param read a time before the status was read
+     */
+    void adopt(MirrorStatus.Partition status, Moment read) {
+        long nowMs = read.wallMs();
+        copiedUpToMs = copiedUpToMs < 0 ? status.copiedUpToMs() : copiedUpToMs;
+        // Only the status shows that no other mirror had caught up either.
+        if (unreportedGap != null && read.msSince(unreportedGap) > 0 && !needsAllRecords()) {
+            unreportedGap = null;
+            position = position.with((Problem) null);
+        }
+        Problem reported = status.problem();
         if (reported == null || position.hasDiverged()) {
             return;
         }
         boolean isNewGap =
                 reported.kind() == Problem.Kind.GAP
                         && lasts(reported, nowMs)
-                        && !lasts(position.problem, nowMs);
+                        && !lasts(position.problem(), nowMs);
         if (isNewGap || reported.kind() == Problem.Kind.DIVERGENCE) {
             revoke();
-            position.problem = reported;
+            position = position.with(reported);
         }
     }
 
@@ -121,10 +150,31 @@ final class PartitionCopy {
                                 && nowMs - problem.sinceMs() < GAP_REPORT_MS));
     }
 
-    void onStep(CopyPosition next, long nowMs) {
-        isGapUnreported |= lasts(next.problem, nowMs) && !lasts(position.problem, nowMs);
+    void onStep(CopyStep.Result result, Moment now) {
+        CopyPosition next = result.position();
+        String why = result.failure();
+        claim = null;
+        if (result.hasSeenCompaction()) {
+            onCompactionSeen(result.claim().began());
+        }
+        if (why == null) {
+            failures = 0;
+        } else {
+            onFailure(why, now.stopwatchMs());
+        }
+        busyMs = next.isBehind() || next.offset() != position.offset() ? now.stopwatchMs() : busyMs;
+        if (lasts(next.problem(), now.wallMs())
+                && !lasts(position.problem(), now.wallMs())
+                && !next.hasDiverged()) {
+            unreportedGap = now;
+        }
         position = next;
-        settle(next.reached);
+        settle(next.reached());
+    }
+
+    void onReported(@Nullable Problem problem) {
+        unreportedGap =
+                problem != null && problem.kind() == Problem.Kind.GAP ? null : unreportedGap;
     }
 
     private void settle(@Nullable Moment reached) {
@@ -139,9 +189,10 @@ final class PartitionCopy {
     }
 
     boolean needsAudit() {
+        Moment reached = position.reached();
         return suspected != null
-                && position.reached != null
-                && position.reached.msSince(suspected) >= 0
+                && reached != null
+                && reached.msSince(suspected) >= 0
                 && !isStopped()
                 && route != null;
     }
@@ -162,7 +213,7 @@ final class PartitionCopy {
             suspected = suspected == null || reached.msSince(suspected) > 0 ? reached : suspected;
         } else if (difference != null) {
             revoke();
-            position.diverge(difference);
+            position = position.diverged(difference);
         } else {
             copiedUpToMs = reached.wallMs();
         }
@@ -177,8 +228,9 @@ final class PartitionCopy {
         if (topicProblem != null && !position.hasDiverged()) {
             return topicProblem;
         }
-        if (lasts(position.problem, now.wallMs())) {
-            return position.problem;
+        if (lasts(position.problem(), now.wallMs())
+                && (needsAllRecords() || unreportedGap == null)) {
+            return position.problem();
         }
         return failures > 0 && now.stopwatchMs() - failingSinceMs >= QUIET_FAILURE_MS
                 ? new Problem(Problem.Kind.OTHER, failure)
@@ -188,11 +240,11 @@ final class PartitionCopy {
     /** A checksum of 0 leaves an unfinished audit to the next process. */
     MirrorStatus.Partition status(Moment now) {
         return new MirrorStatus.Partition(
-                position.sourceEnd,
-                position.offset,
+                position.source().end(),
+                position.offset(),
                 copiedUpToMs,
-                position.lastEpoch,
-                isAudited() ? position.lastCrc : 0,
+                position.copied().lastEpoch(),
+                isAudited() ? position.copied().lastCrc() : 0,
                 problem(now));
     }
 }

@@ -6,7 +6,6 @@ import io.taffrail.copy.kafka.Groups.Group;
 import io.taffrail.copy.kafka.Leader;
 import io.taffrail.copy.kafka.Outcome;
 import io.taffrail.copy.kafka.PartitionRef;
-import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.client.NodeAddress;
@@ -22,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,20 +46,60 @@ final class PositionCopy {
      * The groups of the source at one time.
      *
      * @param active those with members that use the topics
-     * @param unreadable the reason for each group whose offsets could not be read
+     * @param unreadable the reason for each group whose offsets the source does not return
+     * @param delays a sentence for each group with a retriable error
      */
     record Snapshot(
+            long readMs,
             Map<String, List<Commit>> offsets,
             Set<String> active,
-            Map<String, String> unreadable) {}
+            Map<String, String> unreadable,
+            List<String> delays) {}
 
-    /**
-     * @param ahead the groups that keep a higher offset, because they have had members in the
-     *     target
-     * @param active those that keep a lower one, because they have members there
-     * @param rejected the reason for each group whose offsets the target has rejected
-     */
-    record Result(Set<String> ahead, Set<String> active, Map<String, String> rejected) {}
+    /** What has become of the groups of a snapshot. */
+    static final class Result {
+        /** They keep a higher offset, because they have had members in the target. */
+        final Set<String> ahead = new TreeSet<>();
+
+        /** They keep a lower one, because they have members there. */
+        final Set<String> active = new TreeSet<>();
+
+        /** They are at the end of a copy, because their offset is beyond it. */
+        final Set<String> limited = new TreeSet<>();
+
+        private final List<String> problems = new ArrayList<>();
+        private final List<String> delays = new ArrayList<>();
+        private long copiedUpToMs;
+
+        private Result(Snapshot source) {
+            copiedUpToMs = source.readMs();
+            delays.addAll(source.delays());
+            source.unreadable().forEach((group, why) -> problems.add(problem(group, why)));
+        }
+
+        private void onFailure(String group, Outcome<?> outcome) {
+            if (outcome.isRetriable()) {
+                delays.add(omission(group, outcome.reason()));
+            } else {
+                problems.add(problem(group, outcome.reason()));
+            }
+        }
+
+        Round round() {
+            return new Round(copiedUpToMs, problems, delays);
+        }
+    }
+
+    static String omission(String group, String why) {
+        return "The offsets of group %s are not copied: %s".formatted(group, why);
+    }
+
+    static String problem(String group, String why) {
+        return omission(group, why)
+                + " Grant the permission, or add --exclude-groups "
+                + group
+                + ".";
+    }
 
     private record Key(String group, String topic, int partition) {
         static Key of(String group, Commit commit) {
@@ -83,13 +121,15 @@ final class PositionCopy {
      *     the active groups that have not committed yet
      */
     Snapshot read(Predicate<String> topics, boolean isFinal) throws IOException {
+        long readMs = clusters.run().nowMs();
         Map<String, Group> listed = sourceGroups.list();
         Map<String, NodeAddress> coordinators = new TreeMap<>();
         listed.forEach((name, group) -> {
-            if (options.selectsGroup(name) && group.isShareGroup()) {
+            if (options.selectsGroup(name) && name.isEmpty()) {
                 clusters.notes()
-                        .add("The progress of share group %s is not copied.".formatted(name));
-            } else if (options.selectsGroup(name)) {
+                        .add(
+                                "The group with the empty id is not copied, because Taffrail has none. Give its consumers a group.id.");
+            } else if (options.selectsGroup(name) && !group.isShareGroup()) {
                 coordinators.put(name, group.coordinator());
             }
         });
@@ -104,13 +144,16 @@ final class PositionCopy {
             clusters.target().refresh();
             coordinators.putAll(
                     sourceGroups.coordinators(
-                            targetGroups.list().keySet().stream()
+                            targetGroups.list().entrySet().stream()
+                                    .filter(each -> !each.getValue().isShareGroup())
+                                    .map(Map.Entry::getKey)
                                     .filter(name ->
                                             options.selectsGroup(name) && !listed.containsKey(name))
                                     .toList()));
         }
         Map<String, List<Commit>> offsets = new TreeMap<>();
         Map<String, String> unreadable = new TreeMap<>();
+        List<String> delays = new ArrayList<>();
         sourceGroups
                 .offsets(coordinators, isFinal)
                 .forEach((group, outcome) -> {
@@ -121,7 +164,9 @@ final class PositionCopy {
                                             Comparator.comparing(Commit::topic)
                                                     .thenComparingInt(Commit::partition))
                                     .toList();
-                    if (outcome.hasFailed() && listed.containsKey(group)) {
+                    if (outcome.isRetriable()) {
+                        delays.add(omission(group, outcome.reason()));
+                    } else if (outcome.hasFailed() && listed.containsKey(group)) {
                         unreadable.put(group, outcome.reason());
                     } else if (!commits.isEmpty()) {
                         offsets.put(group, commits);
@@ -139,44 +184,40 @@ final class PositionCopy {
                 active.add(name);
             }
         }
-        return new Snapshot(offsets, active, unreadable);
+        return new Snapshot(readMs, offsets, active, unreadable, delays);
     }
 
+    /** An error of one group does not affect the others. */
     Result commit(Snapshot source) throws IOException {
-        var result = new Result(new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
+        var result = new Result(source);
         if (source.offsets().isEmpty()) {
             return result;
         }
-        clusters.target().refresh();
-        Map<String, NodeAddress> coordinators =
-                targetGroups.coordinators(source.offsets().keySet());
+        Map<String, NodeAddress> coordinators = coordinatorsInTarget(source, result);
         var existing = targetGroups.offsets(coordinators, false);
-        Map<List<Object>, Long> ends = new HashMap<>();
-        current(copies.views())
-                .forEach(each ->
-                        ends.put(
-                                List.of(each.target().topic(), each.target().number()),
-                                each.offset()));
+        var ends = new CopiedEnds(clusters, copies.views(), source.readMs());
         Map<Key, Commit> own = byKey(existing);
         Map<Key, Commit> movedBack = movedBack(source, own, result);
         for (var entry : existing.entrySet()) {
             String group = entry.getKey();
             if (entry.getValue().hasFailed()) {
-                result.rejected().put(group, entry.getValue().reason());
+                result.onFailure(group, entry.getValue());
                 continue;
             }
             List<Commit> commits = new ArrayList<>();
             for (Commit read : source.offsets().getOrDefault(group, List.of())) {
                 Key key = Key.of(group, read);
                 Commit original = movedBack.getOrDefault(key, read);
-                Long endOffset = ends.get(List.of(original.topic(), original.partition()));
+                Long endOffset =
+                        ends.endFor(original.topic(), original.partition(), original.offset());
                 if (endOffset == null) {
                     continue;
                 }
-                Commit wanted =
-                        isCopied(original, endOffset)
-                                ? original
-                                : new Commit(original.topic(), original.partition(), endOffset, "");
+                Commit wanted = original;
+                if (!isCopied(original, endOffset)) {
+                    wanted = new Commit(original.topic(), original.partition(), endOffset, "");
+                    result.limited.add(group);
+                }
                 Commit has = own.get(key);
                 if (has == null
                         || isOutdated(has, original, wanted)
@@ -188,7 +229,34 @@ final class PositionCopy {
                 commit(Objects.requireNonNull(coordinators.get(group)), group, commits, result);
             }
         }
+        result.copiedUpToMs = ends.copiedUpToMs();
         return result;
+    }
+
+    /** Like {@link #commit}, but it changes nothing, and finds only the groups that are ahead. */
+    Result preview(Snapshot source) throws IOException {
+        var result = new Result(source);
+        movedBack(
+                source,
+                byKey(targetGroups.offsets(coordinatorsInTarget(source, result), false)),
+                result);
+        return result;
+    }
+
+    private Map<String, NodeAddress> coordinatorsInTarget(Snapshot source, Result result)
+            throws IOException {
+        clusters.target().refresh();
+        Map<String, NodeAddress> coordinators = new TreeMap<>();
+        targetGroups
+                .find(source.offsets().keySet())
+                .forEach((group, outcome) -> {
+                    if (outcome.hasFailed()) {
+                        result.onFailure(group, outcome);
+                    } else {
+                        coordinators.put(group, outcome.value());
+                    }
+                });
+        return coordinators;
     }
 
     private static Map<Key, Commit> byKey(Map<String, Outcome<List<Commit>>> groups) {
@@ -221,12 +289,14 @@ final class PositionCopy {
                 throw new IOException("the coordinator of group " + name + " is changing");
             }
             if (group.hasHadMembers()) {
-                result.ahead().add(name);
+                result.ahead.add(name);
             }
         }
-        groups.removeAll(result.ahead());
+        groups.removeAll(result.ahead);
         Map<Key, Commit> latest =
-                byKey(sourceGroups.offsets(sourceGroups.coordinators(groups), false));
+                byKey(
+                        Groups.orThrowIfRetriable(
+                                sourceGroups.offsets(sourceGroups.coordinators(groups), false)));
         latest.entrySet().removeIf(each -> !isAhead(own.get(each.getKey()), each.getValue()));
         return latest;
     }
@@ -260,7 +330,10 @@ final class PositionCopy {
                         coordinators.put(name, group.coordinator());
                     }
                 });
-        Set<Key> keys = new HashSet<>(byKey(targetGroups.offsets(coordinators, false)).keySet());
+        Set<Key> keys =
+                new HashSet<>(
+                        byKey(Groups.orThrowIfRetriable(targetGroups.offsets(coordinators, false)))
+                                .keySet());
         source.offsets()
                 .forEach((group, commits) ->
                         commits.forEach(each -> keys.remove(Key.of(group, each))));
@@ -274,30 +347,10 @@ final class PositionCopy {
             throws IOException {
         Outcome<Boolean> outcome = targetGroups.commit(coordinator, group, commits);
         if (outcome.hasFailed()) {
-            result.rejected().put(group, outcome.reason());
+            result.onFailure(group, outcome);
         } else if (!outcome.value()) {
-            result.active().add(group);
+            result.active.add(group);
         }
-    }
-
-    /**
-     * Offsets and deletions refer to topics by name. They apply only to those that the source has
-     * not recreated, and that the target has not promoted or recreated.
-     */
-    private List<PartitionCopies.View> current(List<PartitionCopies.View> views)
-            throws IOException {
-        Layout source = clusters.source().refresh();
-        Set<UUID> mirrored =
-                MirroredTopic.allIn(clusters.router().refresh()).stream()
-                        .filter(topic -> !topic.isPromoted() && topic.in(source) != null)
-                        .map(topic -> topic.image().id())
-                        .collect(Collectors.toSet());
-        return views.stream()
-                .filter(each ->
-                        !each.isStopped()
-                                && each.offset() >= 0
-                                && mirrored.contains(each.target().topicId()))
-                .toList();
     }
 
     /**
@@ -313,7 +366,8 @@ final class PositionCopy {
                         .toList();
         Map<NodeAddress, Map<PartitionRef, Long>> byLeader = new LinkedHashMap<>();
         String failure = null;
-        for (PartitionCopies.View view : due.isEmpty() ? due : current(due)) {
+        for (PartitionCopies.View view :
+                due.isEmpty() ? due : CopiedEnds.currentOf(clusters, due)) {
             Leader leader = clusters.router().leaderOf(view.target());
             if (leader == null) {
                 failure = view.target() + " has no leader";

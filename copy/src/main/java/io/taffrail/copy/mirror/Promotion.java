@@ -1,7 +1,6 @@
 package io.taffrail.copy.mirror;
 
 import io.taffrail.copy.Names;
-import io.taffrail.copy.SchemaIdMargin;
 import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.Logs;
 import io.taffrail.copy.kafka.PartitionRef;
@@ -10,20 +9,24 @@ import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
-import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,9 +42,23 @@ public final class Promotion {
     private final Clusters clusters;
     private final MirrorOptions options;
     private final Run run;
+    private final SourceQueues queues;
+
+    /** Whether known problems are only warnings. */
+    private boolean isForced;
 
     /** What the source's clients can change. */
-    private record Activity(Map<PartitionRef, Long> ends, PositionCopy.Snapshot groups) {}
+    private record Activity(
+            Map<PartitionRef, Long> ends,
+            PositionCopy.Snapshot groups,
+            SourceQueues.Snapshot queues) {}
+
+    /**
+     * A topic that a forced promotion has promoted.
+     *
+     * @param isComplete whether it is known to have all records of the source
+     */
+    public record Forced(TopicStatus status, boolean isComplete) {}
 
     public Promotion(
             Connections source,
@@ -52,6 +69,7 @@ public final class Promotion {
         this.clusters = Clusters.of(source, target, run, notes);
         this.options = options;
         this.run = run;
+        this.queues = new SourceQueues(clusters, options);
     }
 
     /**
@@ -62,6 +80,31 @@ public final class Promotion {
      * @return the topics that it has promoted; empty if an earlier command has promoted all
      */
     public List<String> promote(long idleMs, int workers, boolean isDryRun) {
+        return run(idleMs, workers, isDryRun).stream().map(MirroredTopic::name).toList();
+    }
+
+    /**
+     * Like {@link #promote}, but partitions that have stopped and groups that cannot be copied are
+     * left as they are. Everything else is finished first.
+     */
+    public List<Forced> finishAndForce(long idleMs, int workers, boolean isDryRun) {
+        isForced = true;
+        List<MirroredTopic> topics = run(idleMs, workers, isDryRun);
+        List<TopicStatus> statuses = TopicStatus.readOf(clusters.router(), topics, Map.of(), run);
+        Layout source = clusters.source().layout();
+        List<Forced> forced = new ArrayList<>();
+        for (int i = 0; i < topics.size(); i++) {
+            TopicStatus status = statuses.get(i);
+            boolean hasLost =
+                    status.partitions().stream()
+                            .anyMatch(each ->
+                                    each.problem() != null && !each.problem().equals("other"));
+            forced.add(new Forced(status, topics.get(i).in(source) != null && !hasLost));
+        }
+        return forced;
+    }
+
+    private List<MirroredTopic> run(long idleMs, int workers, boolean isDryRun) {
         run.progress().begin("checking the source", 0);
         Router.Metadata target = clusters.connect();
         Layout source = clusters.source().layout();
@@ -94,7 +137,7 @@ public final class Promotion {
             long idleUntilMs = run.stopwatchMs() + idleMs;
             requireIdle(first, first);
             if (!isDryRun) {
-                copier.start();
+                copier.start(null);
             }
             while (run.stopwatchMs() < idleUntilMs && !tasks.isStopped()) {
                 tasks.pause(idleUntilMs - run.stopwatchMs());
@@ -107,21 +150,72 @@ public final class Promotion {
                                     "read the groups of the target",
                                     () -> positions.onlyInTarget(first.groups(), names::contains)));
             if (isDryRun) {
-                TopicStatus.readOf(clusters.router(), topics, Map.of(), run)
-                        .forEach(each -> each.problems().forEach(clusters.notes()::add));
-                return List.copyOf(names);
+                preview(topics, positions, first.groups());
+                return topics;
             }
             awaitCopy(copier.copies(), first.ends(), tasks);
-            copyRest(copier.copies(), positions, first.groups());
+            copyRest(copier, positions, first);
             Activity last = read(topics, positions);
             requireIdle(first, last);
             run.progress().begin("promoting", 0);
+            if (isForced) {
+                keepStatus(copier, topics);
+            }
             var fence = new Fence(clusters.router(), clusters.notes());
             fence.promote(topics);
             tasks.stop();
             fence.await(selected);
-            return List.copyOf(names);
+            noteWebhooks(names);
+            return topics;
         }
+    }
+
+    /** A divergence is known from the status, without copying. */
+    private void preview(
+            List<MirroredTopic> topics, PositionCopy positions, PositionCopy.Snapshot groups) {
+        Map<UUID, MirrorStatus> reported = new StatusLog(clusters.router(), run).read();
+        Map<String, String> stopped = new LinkedHashMap<>();
+        for (MirroredTopic topic : topics) {
+            for (PartitionRef partition : PartitionRef.allOf(topic.image())) {
+                Problem problem =
+                        PartitionCopies.statusOf(partition, reported.get(topic.image().id()))
+                                .problem();
+                if (problem != null && problem.kind() == Problem.Kind.DIVERGENCE) {
+                    stopped.put(TopicStatus.describe(partition, problem), topic.name());
+                } else if (problem != null) {
+                    clusters.notes().add(TopicStatus.describe(partition, problem));
+                }
+            }
+        }
+        requireNoneStopped(stopped);
+        noteGroups(
+                clusters.target()
+                        .retry("read the groups of the target", () -> positions.preview(groups)));
+    }
+
+    /**
+     * The status of a promoted topic shows why it was forced, and whether records may be missing.
+     */
+    private void keepStatus(Copier copier, List<MirroredTopic> topics) {
+        var log = new StatusLog(clusters.router(), run);
+        Map<UUID, MirrorStatus> statuses = copier.copies().statuses(run.now(), log.read());
+        log.write(statuses);
+        topics.stream()
+                .filter(topic -> MirroredTopic.hasStopped(statuses.get(topic.image().id())))
+                .forEach(topic -> ForcedPromotion.reserveSchemaIds(clusters.router(), topic, run));
+    }
+
+    private void noteWebhooks(Set<String> topics) {
+        MetadataImage image = clusters.router().image();
+        note(
+                "These webhooks start now, unless they are paused: %s. Delete them in the source, which also sends the records that they have not finished.",
+                image.access().webhooks().keySet().stream()
+                        .filter(id -> topics.contains(id.topic()))
+                        .map(Webhook.Id::group)
+                        .filter(group ->
+                                image.configs(ConfigResource.group(group))
+                                        .containsKey(MirrorConfigs.SOURCE))
+                        .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     static void requireAny(List<MirroredTopic> topics, MirrorOptions options, String origin) {
@@ -137,8 +231,10 @@ public final class Promotion {
     /** The selected topics of the source that have no copy. */
     static Set<String> unmirrored(
             Layout source, MirrorOptions options, List<MirroredTopic> mirrored) {
-        Set<String> others = new TreeSet<>(source.topics().keySet());
-        others.removeIf(name -> TopicPlan.isInternal(name) || !options.selects(name));
+        Set<String> others = new TreeSet<>();
+        source.topics().values().stream()
+                .filter(topic -> !TopicPlan.isInternal(topic) && options.selects(topic.name()))
+                .forEach(topic -> others.add(topic.name()));
         mirrored.forEach(topic -> others.remove(topic.name()));
         return others;
     }
@@ -153,41 +249,82 @@ public final class Promotion {
         Layout source = clusters.source().awaitLayout();
         List<PartitionRef> partitions = new ArrayList<>();
         Set<String> names = new HashSet<>();
-        Set<String> problems = new LinkedHashSet<>();
+        Map<String, String> problems = new LinkedHashMap<>();
         for (MirroredTopic topic : topics) {
-            names.add(topic.name());
             PublicCluster.Topic original = topic.in(source);
             if (original != null) {
+                names.add(topic.name());
                 IntStream.range(0, original.partitions())
                         .mapToObj(original::partition)
                         .forEach(partitions::add);
             } else {
-                problems.add(
+                problems.put(
                         TopicStatus.describe(
                                 PartitionRef.allOf(topic.image()).getFirst(),
-                                Objects.requireNonNull(topic.problemIn(source))));
+                                Objects.requireNonNull(topic.problemIn(source))),
+                        topic.name());
             }
         }
-        requireNone(problems);
+        requireNoneStopped(problems);
         PositionCopy.Snapshot groups =
                 clusters.source()
                         .retry("read the groups of the source", () -> readGroups(positions, names));
-        return new Activity(clusters.source().offsets(partitions, Logs.LATEST), groups);
+        SourceQueues.Snapshot shared =
+                clusters.source().retry("read the queues of the source", () -> readQueues(names));
+        List<String> unreadable = new ArrayList<>(shared.read().problems());
+        groups.unreadable()
+                .forEach((group, why) -> unreadable.add(PositionCopy.problem(group, why)));
+        requireAllGroups(unreadable);
+        return new Activity(clusters.source().offsets(partitions, Logs.LATEST), groups, shared);
     }
 
     /** The offsets of an active group need not become stable, and do not matter. */
     private static PositionCopy.Snapshot readGroups(PositionCopy positions, Set<String> topics)
             throws IOException {
         PositionCopy.Snapshot groups = positions.read(topics::contains, false);
-        return groups.active().isEmpty() ? positions.read(topics::contains, true) : groups;
+        groups = groups.active().isEmpty() ? positions.read(topics::contains, true) : groups;
+        if (groups.active().isEmpty() && !groups.delays().isEmpty()) {
+            throw new IOException(groups.delays().getFirst());
+        }
+        return groups;
     }
 
-    private static void requireNone(Collection<String> problems) {
-        if (!problems.isEmpty()) {
-            throw new CopyException(
-                    "Nothing was promoted, because these copies are not complete. Leave their topics out with --exclude, or promote them as they are with --force.%n  %s",
-                    problems.stream().limit(10).collect(Collectors.joining("\n  ")));
+    private SourceQueues.Snapshot readQueues(Set<String> topics) throws IOException {
+        SourceQueues.Snapshot snapshot = queues.read(topics, true);
+        snapshot.read().orThrow();
+        return snapshot;
+    }
+
+    /**
+     * @param problems the topic of each sentence
+     */
+    private void requireNoneStopped(Map<String, String> problems) {
+        if (isForced) {
+            problems.keySet().forEach(clusters.notes()::add);
+        } else if (!problems.isEmpty()) {
+            throw incomplete(problems, "");
         }
+    }
+
+    private static CopyException incomplete(Map<String, String> problems, String condition) {
+        String topics = String.join(",", new TreeSet<>(problems.values()));
+        return new CopyException(
+                "Nothing was promoted, because these copies are not complete. Leave them out with `--exclude %s`, or first promote them as they are with `--force --topics %s`%s.%n  %s",
+                topics, topics, condition, firstOf(problems.keySet()));
+    }
+
+    private void requireAllGroups(List<String> problems) {
+        if (isForced) {
+            problems.forEach(clusters.notes()::add);
+        } else if (!problems.isEmpty()) {
+            throw new CopyException(
+                    "Nothing was promoted, because some groups cannot be copied.%n  %s",
+                    firstOf(problems));
+        }
+    }
+
+    private static String firstOf(Collection<String> problems) {
+        return problems.stream().limit(10).collect(Collectors.joining("\n  "));
     }
 
     private void requireIdle(Activity before, Activity after) {
@@ -211,6 +348,7 @@ public final class Promotion {
                         groups.add(group);
                     }
                 });
+        groups.addAll(after.queues().active());
         List<String> reasons = new ArrayList<>();
         addReason(reasons, "These topics are being written: %s.", written);
         addReason(reasons, "These topics have open transactions: %s.", open);
@@ -220,8 +358,8 @@ public final class Promotion {
                 groups);
         addReason(
                 reasons,
-                "The offsets of these groups cannot be read: %s. Grant the permission, or select others with --groups.",
-                after.groups().unreadable().keySet());
+                "These queues are finishing jobs: %s. Stop their workers, or wait until a webhook has sent its backlog.",
+                after.queues().busySince(before.queues()));
         if (!reasons.isEmpty()) {
             throw new CopyException(
                     "Nothing was promoted, because the source is still in use. Stop its clients and retry.%n  %s",
@@ -237,43 +375,40 @@ public final class Promotion {
 
     private void awaitCopy(
             PartitionCopies copies, Map<PartitionRef, Long> sourceEnds, Tasks tasks) {
-        Map<List<Object>, Long> ends = new HashMap<>();
-        sourceEnds.forEach((each, end) -> ends.put(List.of(each.topic(), each.number()), end));
+        Map<String, Long> ends = new HashMap<>();
+        sourceEnds.forEach((each, end) -> ends.put(each.toString(), end));
         long advancedMs = run.stopwatchMs();
         for (long bytes = -1; ; tasks.pause(POLL_MS)) {
             tasks.throwIfFailed();
             List<PartitionCopies.View> views = copies.views();
-            requireNone(
+            requireNoneStopped(
                     problemsOf(views.stream().filter(PartitionCopies.View::isStopped).toList()));
-            List<PartitionCopies.View> open =
-                    views.stream()
-                            .filter(each ->
-                                    !isComplete(
-                                            each,
-                                            ends.getOrDefault(
-                                                    List.of(
-                                                            each.target().topic(),
-                                                            each.target().number()),
-                                                    0L)))
-                            .toList();
-            if (open.isEmpty() && views.size() >= ends.size()) {
-                problemsOf(views).forEach(clusters.notes()::add);
+            Map<String, String> open = new LinkedHashMap<>();
+            sourceEnds.keySet().forEach(each -> open.put(each.toString(), each.topic()));
+            for (PartitionCopies.View view : views) {
+                String name = view.target().toString();
+                if (view.isStopped() || isComplete(view, ends.getOrDefault(name, 0L))) {
+                    open.remove(name);
+                }
+            }
+            if (open.isEmpty()) {
+                problemsOf(views).keySet().forEach(clusters.notes()::add);
                 return;
             }
             long copiedBytes = run.progress().status().bytes();
             advancedMs = copiedBytes == bytes ? advancedMs : run.stopwatchMs();
             bytes = copiedBytes;
             if (run.stopwatchMs() - advancedMs > run.limits().timeoutMs()) {
-                Set<String> problems = problemsOf(open);
-                requireNone(
-                        problems.isEmpty()
-                                ? List.of(
-                                        "The copy of %d partitions has not advanced."
-                                                .formatted(
-                                                        Math.max(
-                                                                open.size(),
-                                                                ends.size() - views.size())))
-                                : problems);
+                Map<String, String> problems =
+                        problemsOf(
+                                views.stream()
+                                        .filter(each -> open.containsKey(each.target().toString()))
+                                        .toList());
+                if (problems.isEmpty()) {
+                    open.forEach((name, topic) ->
+                            problems.put(name + ": The copy has not advanced.", topic));
+                }
+                throw incomplete(problems, " and without the source");
             }
         }
     }
@@ -282,105 +417,67 @@ public final class Promotion {
         return view.isSettled() && view.offset() >= sourceEndOffset;
     }
 
-    private static Set<String> problemsOf(List<PartitionCopies.View> views) {
-        Set<String> problems = new LinkedHashSet<>();
+    /** The topic of each sentence. */
+    private static Map<String, String> problemsOf(List<PartitionCopies.View> views) {
+        Map<String, String> problems = new LinkedHashMap<>();
         for (PartitionCopies.View view : views) {
             Problem problem = view.problem();
             if (problem != null) {
-                problems.add(TopicStatus.describe(view.target(), problem));
+                problems.put(TopicStatus.describe(view.target(), problem), view.target().topic());
             }
         }
         return problems;
     }
 
-    private void copyRest(
-            PartitionCopies copies, PositionCopy positions, PositionCopy.Snapshot groups) {
+    private void copyRest(Copier copier, PositionCopy positions, Activity source) {
         Router router = clusters.router();
-        PositionCopy.Result result =
-                router.retry("copy the offsets of the groups", () -> positions.commit(groups));
-        requireNone(
-                result.rejected().entrySet().stream()
-                        .map(each ->
-                                "The target rejects the offsets of group %s: %s"
-                                        .formatted(each.getKey(), each.getValue()))
-                        .toList());
-        note(
-                "These groups have members in the target, and keep their offsets there: %s.",
-                result.active());
-        note(
-                "These groups have had members in the target, and keep offsets that are higher than in the source: %s. To move them, use `taffrail group reset`.",
-                result.ahead());
+        PositionCopy.Result groups =
+                router.retry(
+                        "copy the offsets of the groups",
+                        () -> {
+                            PositionCopy.Result result = positions.commit(source.groups());
+                            result.round().orThrow();
+                            return result;
+                        });
+        requireAllGroups(groups.round().problems());
+        noteGroups(groups);
+        copyQueues(copier.copies(), source.queues().topics());
+        var keys = new KeyCopy(clusters, copier.statusLog());
+        router.retry("copy the idempotency keys", () -> keys.copy(() -> true));
         router.retry(
-                "copy the log start offsets, ACLs and quotas",
+                "copy the log start offsets",
                 () -> {
-                    positions.moveStarts(copies.views());
-                    if (options.withAcls()) {
-                        new AccessCopy(clusters).copy(false);
-                    }
+                    positions.moveStarts(copier.copies().views());
                     return true;
                 });
-    }
-
-    /**
-     * Promotes the topics as they are, without the source.
-     *
-     * @return how far each topic had come; empty if an earlier command has promoted all
-     */
-    public static List<TopicStatus> force(
-            Connections target,
-            MirrorOptions options,
-            Run run,
-            Consumer<String> notes,
-            boolean isDryRun) {
-        var router = new Router(target, run);
-        List<MirroredTopic> selected =
-                MirroredTopic.allIn(router.metadata()).stream()
-                        .filter(topic -> options.selects(topic.name()))
-                        .toList();
-        requireAny(selected, options, "from any cluster");
-        List<MirroredTopic> topics =
-                selected.stream().filter(topic -> !topic.isPromoted()).toList();
-        Map<PartitionRef, Long> ends = Map.of();
-        if (!isDryRun) {
-            topics.stream()
-                    .filter(topic -> topic.name().equals(StateTopics.SCHEMAS))
-                    .forEach(topic -> reserveSchemaIds(router, topic, run));
-            var fence = new Fence(router, new Notes(notes));
-            fence.promote(topics);
-            ends = fence.await(selected);
-        }
-        try {
-            return TopicStatus.readOf(router, topics, ends, run);
-        } catch (CopyException e) {
-            notes.accept("It is not known what may be missing. " + e.getMessage());
-            Map<PartitionRef, Long> known = ends;
-            return topics.stream()
-                    .map(topic -> TopicStatus.of(topic, null, known, run.nowMs()))
-                    .toList();
+        if (options.withAcls()) {
+            var access = new AccessCopy(clusters, options, copier.statusLog(), false);
+            router.retry("copy the access control", () -> access.copy().orThrow())
+                    .problems()
+                    .forEach(clusters.notes()::add);
         }
     }
 
     /**
-     * Copied records can refer to schemas that were not copied. New ones must not get their ids.
+     * Each attempt reads the source again, because a running mirror may have copied a later state.
      */
-    private static void reserveSchemaIds(Router router, MirroredTopic schemas, Run run) {
-        var logs = new Logs(router);
-        var margin = new SchemaIdMargin();
-        PartitionRef partition = PartitionRef.allOf(schemas.image()).getFirst();
-        long offset = 0;
-        long endOffset = logs.restore(partition, ByteBuffer.allocate(0));
-        do {
-            while (offset < endOffset) {
-                Chunk chunk =
-                        Chunk.of(
-                                partition,
-                                logs.fetch(partition, offset, -1, run.limits().objectBytes()),
-                                offset);
-                chunk.records().forEach(margin::add);
-                offset = chunk.endOffset();
-            }
-            endOffset = logs.restore(partition, margin.batchAt(offset, run.nowMs()));
-            // A running mirror may have taken that offset.
-        } while (endOffset != offset + 1);
+    private void copyQueues(PartitionCopies copies, Set<String> topics) {
+        var copy = new QueueCopy(clusters, options, copies);
+        requireAllGroups(
+                clusters.source()
+                        .retry("copy the queues", () -> copy.copy(readQueues(topics)).orThrow())
+                        .problems());
+    }
+
+    private void noteGroups(PositionCopy.Result result) {
+        note(
+                "These groups have members in the target, and keep their offsets there: %s.",
+                result.active);
+        note(
+                "These groups have had members in the target, and keep offsets that are higher than in the source: %s. To move them, use `taffrail group reset`.",
+                result.ahead);
+        note(
+                "These groups have offsets beyond the end of a partition, and continue at its end instead of applying auto.offset.reset: %s. To move them, use `taffrail group reset`.",
+                result.limited);
     }
 }

@@ -3,15 +3,19 @@ package io.taffrail.copy.mirror;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.protocol.records.BatchHeader;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
 /**
  * The two cases in which a batch cannot be copied as it is: it has a format from before Kafka 0.11,
@@ -20,6 +24,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 final class Rebatching {
 
     private static final int MAGIC_AT = 16;
+    private static final int LOG_APPEND_TIME = 0x08;
 
     private Rebatching() {}
 
@@ -61,35 +66,67 @@ final class Rebatching {
 
     /** The records of one batch from that offset on. */
     static ByteBuffer from(long offset, ByteBuffer batch) {
-        return rebuilt(MemoryRecords.readableRecords(batch).batches().iterator().next(), offset);
+        try {
+            return rebuilt(
+                    MemoryRecords.readableRecords(batch).batches().iterator().next(), offset);
+        } catch (KafkaException | IllegalArgumentException e) {
+            throw new CopyException(
+                    "Cannot read the batch with offset %d: %s",
+                    offset, String.valueOf(e.getMessage()));
+        }
     }
 
+    /** Kafka's builder rejects timestamps before 1970, which its brokers store. */
     private static ByteBuffer rebuilt(RecordBatch batch, long fromOffset) {
-        MemoryRecordsBuilder builder = null;
-        for (var record : batch) {
-            if (record.offset() < fromOffset) {
-                continue;
+        var bytes = new ByteBufferOutputStream(batch.sizeInBytes() + BatchHeader.SIZE_BYTES);
+        bytes.position(BatchHeader.SIZE_BYTES);
+        int count = 0;
+        long baseOffset = 0;
+        long lastOffset = 0;
+        long baseMs = 0;
+        long maxMs = Long.MIN_VALUE;
+        Compression codec = Compression.of(batch.compressionType()).build();
+        try (var out = new DataOutputStream(codec.wrapForOutput(bytes, BatchHeader.MAGIC))) {
+            for (var record : batch) {
+                if (record.offset() < fromOffset) {
+                    continue;
+                }
+                if (count++ == 0) {
+                    baseOffset = record.offset();
+                    baseMs = record.timestamp();
+                }
+                lastOffset = record.offset();
+                maxMs = Math.max(maxMs, record.timestamp());
+                DefaultRecord.writeTo(
+                        out,
+                        (int) (lastOffset - baseOffset),
+                        record.timestamp() - baseMs,
+                        record.key(),
+                        record.value(),
+                        record.headers());
             }
-            if (builder == null) {
-                builder =
-                        MemoryRecords.builder(
-                                ByteBuffer.allocate(batch.sizeInBytes() + BatchHeader.SIZE_BYTES),
-                                BatchHeader.MAGIC,
-                                Compression.of(batch.compressionType()).build(),
-                                batch.timestampType() == TimestampType.LOG_APPEND_TIME
-                                        ? TimestampType.LOG_APPEND_TIME
-                                        : TimestampType.CREATE_TIME,
-                                record.offset(),
-                                batch.maxTimestamp());
-            }
-            builder.appendWithOffset(
-                    record.offset(),
-                    record.timestamp(),
-                    record.key(),
-                    record.value(),
-                    record.headers());
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory failed", e);
         }
-        return builder == null ? ByteBuffer.allocate(0) : builder.build().buffer().slice();
+        ByteBuffer rebuilt = bytes.buffer().flip().slice();
+        boolean isStamped = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+        // The fields of docs/formats/record-batch.md, in order.
+        rebuilt.duplicate()
+                .putLong(baseOffset)
+                .putInt(rebuilt.limit() - BatchHeader.PREFIX_BYTES)
+                .putInt(RecordBatch.NO_PARTITION_LEADER_EPOCH)
+                .put(BatchHeader.MAGIC)
+                .putInt(0)
+                .putShort((short) (batch.compressionType().id | (isStamped ? LOG_APPEND_TIME : 0)))
+                .putInt((int) (lastOffset - baseOffset))
+                .putLong(baseMs)
+                .putLong(maxMs)
+                .putLong(BatchHeader.NO_PRODUCER_ID)
+                .putShort(BatchHeader.NO_PRODUCER_EPOCH)
+                .putInt(BatchHeader.NO_SEQUENCE)
+                .putInt(count);
+        new BatchHeader().wrap(rebuilt, 0).updateCrc();
+        return count == 0 ? ByteBuffer.allocate(0) : rebuilt;
     }
 
     static ByteBuffer joined(List<ByteBuffer> batches) {

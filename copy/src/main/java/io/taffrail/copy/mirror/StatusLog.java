@@ -7,8 +7,12 @@ import io.taffrail.copy.kafka.Logs.Fetched;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
+import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.metadata.FieldReader;
+import io.taffrail.kernel.metadata.FieldWriter;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
+import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import io.taffrail.protocol.records.BatchHeader;
@@ -17,41 +21,60 @@ import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** The topic in which mirrors report their status. Used by one thread at a time. */
+/**
+ * The topic in which mirrors keep their state. Thread-safe, but only one thread may {@link #read}.
+ */
 final class StatusLog {
 
     private static final int BATCH_BYTES = 512 << 10;
     private static final int FETCH_BYTES = 4 << 20;
+    private static final byte MARK = 2;
+    private static final int MARK_KEY_BYTES = 17;
 
     private final Router router;
+    private final Run run;
     private final Logs logs;
     private final Map<UUID, MirrorStatus> latest = new HashMap<>();
+    private final Map<UUID, MirrorReport> reports = new ConcurrentHashMap<>();
+    private final Map<UUID, Long> marks = new ConcurrentHashMap<>();
+    private volatile Map<UUID, MirrorStatus> statuses = Map.of();
     private long position;
 
-    StatusLog(Router router) {
+    StatusLog(Router router, Run run) {
+        this.run = run;
         this.router = router;
         this.logs = new Logs(router);
     }
 
     void create() {
-        if (router.image().topic(MirrorStatus.TOPIC) == null) {
-            new Administration(router)
-                    .createTopic(
-                            MirrorStatus.TOPIC,
-                            Administration.DEFAULT,
-                            Administration.DEFAULT,
-                            Map.of(),
-                            false);
-            router.metadata();
-        }
+        new Administration(router).createInternalTopic(MirrorStatus.TOPIC, Map.of());
     }
 
-    /** The latest status of each topic, by its id. A further call reads only what is new. */
+    /** The result of the last {@link #read}. */
+    Map<UUID, MirrorStatus> statuses() {
+        return statuses;
+    }
+
+    /** By mirror id, as of the last read. */
+    Map<UUID, MirrorReport> reports() {
+        return Map.copyOf(reports);
+    }
+
+    @Nullable Long mark(UUID id) {
+        return marks.get(id);
+    }
+
+    /** The latest status of each topic, by its id. Another call reads only what is new. */
     Map<UUID, MirrorStatus> read() {
         TopicImage topic = router.image().topic(MirrorStatus.TOPIC);
         if (topic == null) {
@@ -67,16 +90,30 @@ final class StatusLog {
                                     batch, new BatchHeader().wrap(batch, 0), this::apply));
             position = fetched.isMismatched() ? fetched.startOffset() : chunk.endOffset();
         }
-        return Map.copyOf(latest);
+        statuses = Map.copyOf(latest);
+        return statuses;
     }
 
     private void apply(BatchReader record) {
         ByteBuffer key = record.key();
         ByteBuffer value = record.value();
-        UUID id = key == null ? null : MirrorStatus.topicId(key);
+        if (key == null) {
+            return;
+        }
+        UUID topicId = MirrorStatus.topicId(key);
+        UUID mirrorId = MirrorReport.mirrorId(key);
         try {
-            if (id != null && value != null) {
-                latest.merge(id, MirrorStatus.decode(value), StatusLog::withLastingProblems);
+            if (topicId != null && value != null) {
+                latest.merge(topicId, MirrorStatus.decode(value), StatusLog::withLastingFacts);
+            } else if (mirrorId != null && value != null) {
+                reports.put(mirrorId, MirrorReport.decode(value));
+            } else if (key.remaining() == MARK_KEY_BYTES && key.get() == MARK) {
+                marks.compute(
+                        new FieldReader(key).uuid(),
+                        (_, _) ->
+                                value == null
+                                        ? null
+                                        : Long.valueOf(new FieldReader(value).number()));
             }
         } catch (UnreadableMetadata e) {
             throw new CopyException(
@@ -85,43 +122,75 @@ final class StatusLog {
     }
 
     /** A second mirror can write its status before it has read that of the first. */
-    private static MirrorStatus withLastingProblems(MirrorStatus earlier, MirrorStatus later) {
-        if (!earlier.hasProblem()) {
-            return later;
-        }
+    private static MirrorStatus withLastingFacts(MirrorStatus earlier, MirrorStatus later) {
         List<MirrorStatus.Partition> partitions = new ArrayList<>(later.partitions());
         for (int i = 0; i < Math.min(partitions.size(), earlier.partitions().size()); i++) {
-            Problem problem = earlier.partitions().get(i).problem();
+            MirrorStatus.Partition before = earlier.partitions().get(i);
             MirrorStatus.Partition next = partitions.get(i);
-            if (PartitionCopy.lasts(problem, later.reportedMs())
-                    && (next.problem() == null || next.problem().kind() == Problem.Kind.OTHER)) {
+            Problem problem = next.problem();
+            boolean lasts =
+                    PartitionCopy.lasts(before.problem(), later.reportedMs())
+                            && (problem == null || problem.kind() == Problem.Kind.OTHER);
+            if (lasts || next.copiedUpToMs() < 0) {
                 partitions.set(
                         i,
                         new MirrorStatus.Partition(
                                 next.sourceEndOffset(),
                                 next.copiedEndOffset(),
-                                next.copiedUpToMs(),
+                                (next.copiedUpToMs() < 0 ? before : next).copiedUpToMs(),
                                 next.lastEpoch(),
                                 next.lastCrc(),
-                                problem));
+                                lasts ? before.problem() : problem));
             }
         }
         return new MirrorStatus(later.reportedMs(), partitions);
     }
 
-    void write(Map<UUID, MirrorStatus> statuses) {
+    void write(Map<UUID, MirrorStatus> all) {
+        append(all.keySet(), MirrorStatus::key, id -> Objects.requireNonNull(all.get(id)).encode());
+    }
+
+    void write(UUID mirrorId, MirrorReport report) {
+        append(List.of(mirrorId), MirrorReport::key, _ -> report.encode());
+    }
+
+    /**
+     * Below the level of standbys, only this process remembers them.
+     *
+     * @param value null removes them
+     */
+    void writeMarks(List<UUID> ids, @Nullable Long value) {
+        var number = new FieldWriter();
+        number.number(value == null ? 0 : value);
+        if (Primary.isStandby(router.image())) {
+            append(ids, StatusLog::markKey, _ -> value == null ? null : number.toBytes());
+        }
+        ids.forEach(id -> marks.compute(id, (_, _) -> value));
+    }
+
+    private static byte[] markKey(UUID id) {
+        var out = new FieldWriter();
+        out.u8(MARK);
+        out.uuid(id);
+        return out.toBytes();
+    }
+
+    private void append(
+            Collection<UUID> ids,
+            Function<UUID, byte[]> keys,
+            Function<UUID, byte @Nullable []> values) {
         TopicImage topic = router.image().topic(MirrorStatus.TOPIC);
         if (topic == null) {
             throw new CopyException("The target has no topic %s.", MirrorStatus.TOPIC);
         }
         PartitionRef partition = PartitionRef.allOf(topic).getFirst();
         var batch = new BatchWriter(Compression.NONE, Integer.MAX_VALUE);
-        statuses.forEach((id, status) -> {
-            batch.append(status.reportedMs(), MirrorStatus.key(id), status.encode(), List.of());
+        for (UUID id : ids) {
+            batch.append(run.nowMs(), keys.apply(id), values.apply(id), List.of());
             if (batch.sizeInBytes() >= BATCH_BYTES) {
                 logs.append(partition, batch.build());
             }
-        });
+        }
         if (!batch.isEmpty()) {
             logs.append(partition, batch.build());
         }

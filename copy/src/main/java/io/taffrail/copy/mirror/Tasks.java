@@ -24,9 +24,8 @@ final class Tasks {
     private volatile boolean isStopped;
     private volatile @Nullable Throwable failure;
 
-    /** Work that is repeated. */
     @FunctionalInterface
-    interface Round {
+    interface Action {
         void run() throws IOException;
     }
 
@@ -55,7 +54,7 @@ final class Tasks {
      *
      * @param action completes "Cannot …"
      */
-    void repeat(String action, long pauseMs, Round round) {
+    void repeat(String action, long pauseMs, Action round) {
         start(() -> {
             Set<String> reported = new HashSet<>();
             for (long workedMs = run.stopwatchMs(); !isStopped; pause(pauseMs)) {

@@ -2,6 +2,7 @@ package io.taffrail.copy.mirror;
 
 import io.taffrail.copy.CopiedReplicas;
 import io.taffrail.copy.CopiedTiering;
+import io.taffrail.copy.Names;
 import io.taffrail.copy.kafka.Outcome;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
@@ -14,6 +15,7 @@ import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.StateTopics;
@@ -50,6 +52,19 @@ final class TopicPlan {
                     TopicConfigs.SEGMENT_BYTES,
                     TopicConfigs.SEGMENT_MS);
 
+    /** Internal topics that Metadata does not mark as such. */
+    private static final List<String> UNMARKED_INTERNAL =
+            List.of(
+                    CanaryTopic.NAME,
+                    "__cluster_metadata",
+                    "__remote_log_metadata",
+                    "__amazon_msk_canary*");
+
+    /**
+     * Before Kafka 3.6, this limits timestamps in both directions. Until 4.0, it is their default.
+     */
+    private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
+
     final List<NewTopic> created = new ArrayList<>();
     final Map<String, Integer> grown = new TreeMap<>();
     final List<Change> changed = new ArrayList<>();
@@ -61,6 +76,9 @@ final class TopicPlan {
     final Map<String, String> omitted = new TreeMap<>();
 
     final List<String> notes = new ArrayList<>();
+
+    /** The topics that have a setting which is not copied, by the reason. */
+    private final Map<String, List<String>> unsupported = new TreeMap<>();
 
     private final Layout source;
     private final Router.Metadata target;
@@ -79,11 +97,21 @@ final class TopicPlan {
         this.target = target;
         this.settings = settings;
         topics.forEach(this::plan);
+        unsupported.forEach((why, names) ->
+                notes.add(
+                        "A setting of %s %s is not copied: %s."
+                                .formatted(
+                                        names.size() == 1 ? "topic" : "topics",
+                                        Names.listed(names),
+                                        why)));
     }
 
-    /** These belong to the brokers of a cluster, and to their tools. */
-    static boolean isInternal(String topic) {
-        return topic.startsWith("__");
+    /** These describe the cluster that has them. */
+    static boolean isInternal(PublicCluster.Topic topic) {
+        String name = topic.name();
+        return topic.isInternal()
+                || Names.matches(UNMARKED_INTERNAL, name)
+                || (StateTopics.contains(name) && !name.equals(StateTopics.SCHEMAS));
     }
 
     static String defaultOf(Router.Metadata target, String name) {
@@ -99,7 +127,8 @@ final class TopicPlan {
         } else if (mirrored == null || !mirrored.isFrom(source)) {
             omitted.put(
                     name,
-                    "the target has another topic of that name. Delete it, or leave it out with --exclude");
+                    "the target has another topic of that name. Delete it, or leave it out with --exclude "
+                            + name);
         } else if (!mirrored.isPromoted() && mirrored.in(source) != null) {
             update(topic, mirrored);
         }
@@ -121,6 +150,7 @@ final class TopicPlan {
                             .formatted(topic.replicas(), replicas));
         }
         Map<String, String> wanted = settingsOf(topic.name(), described.value(), replicas);
+        keepOriginalId(topic, described.value(), wanted);
         wanted.put(MirrorConfigs.SOURCE, MirroredTopic.sourceText(source, topic));
         wanted.put(MirrorConfigs.IN_PROGRESS, "true");
         created.add(new NewTopic(topic.name(), topic.partitions(), replicas, wanted));
@@ -140,6 +170,7 @@ final class TopicPlan {
         } else if (described != null && !name.equals(StateTopics.SCHEMAS)) {
             int replicas = mirrored.image().partitions().getFirst().targetReplicas().size();
             Map<String, String> wanted = settingsOf(name, described.value(), replicas);
+            keepOriginalId(topic, described.value(), wanted);
             Map<String, String> own = target.image().configs(ConfigResource.topic(name));
             Set<String> deleted = new TreeSet<>(own.keySet());
             deleted.removeIf(key ->
@@ -171,32 +202,65 @@ final class TopicPlan {
             // The target has its own requirements for this topic.
             return wanted;
         }
-        described.forEach((name, setting) -> {
-            ConfigKey key = TopicConfigs.all().find(name);
-            String value = key == null ? setting.value() : key.canonical(setting.value());
-            boolean isKept =
-                    setting.isOverride()
-                            || ((INHERITED.contains(name) || CopiedTiering.LIMITS.contains(name))
-                                    && !value.equals(defaultOf(target, name)));
-            if (!isKept || isOfCluster(name)) {
-                return;
-            }
-            String rejection =
-                    key == null
-                            ? name + " is not a topic setting of Taffrail"
-                            : key.rejection(value).map(each -> each.message()).orElse(null);
-            if (rejection == null) {
-                wanted.put(name, value);
-            } else {
-                notes.add("A setting of topic %s is not copied: %s.".formatted(topic, rejection));
-            }
-        });
+        withTimestampLimits(described)
+                .forEach((name, setting) -> {
+                    ConfigKey key = TopicConfigs.all().find(name);
+                    String value = key == null ? setting.value() : key.canonical(setting.value());
+                    boolean isKept =
+                            setting.isOverride()
+                                    || ((INHERITED.contains(name)
+                                                    || CopiedTiering.LIMITS.contains(name))
+                                            && !value.equals(defaultOf(target, name)));
+                    if (!isKept || isOfCluster(name)) {
+                        return;
+                    }
+                    String rejection =
+                            key == null
+                                    ? name + " is not a topic setting of Taffrail"
+                                    : key.rejection(value).map(each -> each.message()).orElse(null);
+                    if (rejection == null) {
+                        wanted.put(name, value);
+                    } else {
+                        unsupported.computeIfAbsent(rejection, _ -> new ArrayList<>()).add(topic);
+                    }
+                });
         wanted.computeIfPresent(
                 TopicConfigs.MIN_INSYNC_REPLICAS,
                 (_, value) ->
                         Integer.toString(Math.min(replicas, Integer.parseInt(value.strip()))));
         keepTiering(topic, described.get(TierConfigs.ENABLE), wanted);
         return wanted;
+    }
+
+    private static Map<String, Setting> withTimestampLimits(Map<String, Setting> described) {
+        Map<String, Setting> current = new TreeMap<>(described);
+        Setting difference = current.remove(TIMESTAMP_DIFFERENCE);
+        if (difference != null) {
+            for (String name :
+                    List.of(
+                            TopicConfigs.MESSAGE_TIMESTAMP_BEFORE_MAX_MS,
+                            TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS)) {
+                current.merge(
+                        name,
+                        difference,
+                        (own, old) ->
+                                own.value().equals(Long.toString(Long.MAX_VALUE)) ? old : own);
+            }
+        }
+        return current;
+    }
+
+    /** Idempotency keys and dead letters refer to the id that a topic of Taffrail first had. */
+    private void keepOriginalId(
+            PublicCluster.Topic topic, Map<String, Setting> described, Map<String, String> wanted) {
+        Setting original = described.get(BackupConfigs.ORIGINAL_TOPIC_ID);
+        if (original != null
+                && topic.partition(0).hasTopicId()
+                && !topic.name().equals(StateTopics.SCHEMAS)) {
+            wanted.put(
+                    BackupConfigs.ORIGINAL_TOPIC_ID,
+                    original.value().isEmpty() ? topic.id().toString() : original.value());
+        }
     }
 
     private void keepTiering(String topic, @Nullable Setting enabled, Map<String, String> wanted) {

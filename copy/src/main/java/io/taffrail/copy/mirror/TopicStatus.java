@@ -45,17 +45,12 @@ public record TopicStatus(
 
     /** Reads the status of the topics that are or were mirrored. It does not need the source. */
     public static List<TopicStatus> read(Connections target, MirrorOptions options, Run run) {
-        var router = new Router(target, run);
-        List<MirroredTopic> topics =
-                MirroredTopic.allIn(router.metadata()).stream()
-                        .filter(topic -> options.selects(topic.name()))
-                        .toList();
-        return readOf(router, topics, Map.of(), run);
+        return Overview.read(target, options, run).topics();
     }
 
     static List<TopicStatus> readOf(
             Router router, List<MirroredTopic> topics, Map<PartitionRef, Long> ends, Run run) {
-        Map<UUID, MirrorStatus> reported = new StatusLog(router).read();
+        Map<UUID, MirrorStatus> reported = new StatusLog(router, run).read();
         return topics.stream()
                 .map(topic -> of(topic, reported.get(topic.image().id()), ends, run.nowMs()))
                 .toList();

@@ -71,7 +71,7 @@ public final class Verification {
             }
         }
         Map<String, Result> results = new TreeMap<>();
-        Map<UUID, MirrorStatus> reported = new StatusLog(clusters.router()).read();
+        Map<UUID, MirrorStatus> reported = new StatusLog(clusters.router(), clusters.run()).read();
         topics.forEach(topic ->
                 add(
                         results,
@@ -184,7 +184,7 @@ public final class Verification {
             return "The target lacks the records before offset %d.".formatted(copy.start());
         }
         boolean hasCaughtUp = PartitionCopies.statusOf(pair.target(), reported).copiedUpToMs() >= 0;
-        return CopyPosition.isGap(pair.topic().name(), copy.end(), original.start(), hasCaughtUp)
+        return hasCaughtUp && CopyPosition.isGap(pair.topic().name(), copy.end(), original.start())
                 ? CopyPosition.describeGap(copy.end(), original.start())
                 : null;
     }

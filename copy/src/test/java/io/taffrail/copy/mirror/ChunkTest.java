@@ -7,6 +7,7 @@ import io.taffrail.copy.RestoredBatches;
 import io.taffrail.copy.kafka.Logs.Fetched;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.run.CopyException;
+import io.taffrail.protocol.records.BatchWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.UUID;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -62,6 +64,19 @@ class ChunkTest {
         assertThatThrownBy(() -> copy(fetched, 0))
                 .isInstanceOf(CopyException.class)
                 .hasMessageContaining("old-0");
+    }
+
+    @Test
+    void aLogContinuesInsideABatchFromBefore1970() {
+        var writer =
+                new BatchWriter(io.taffrail.protocol.records.Compression.NONE, Integer.MAX_VALUE);
+        for (long timestampMs : List.of(-9_000L, -5_000L, Long.MIN_VALUE, 7L)) {
+            writer.append(timestampMs, null, new byte[1], List.of());
+        }
+
+        assertThat(copy(writer.build(), 1).records())
+                .extracting(each -> each.offset() + " " + each.timestamp())
+                .containsExactly("1 -5000", "2 " + Long.MIN_VALUE, "3 7");
     }
 
     private static ByteBuffer batch(byte magic, String codec, long... offsets) {

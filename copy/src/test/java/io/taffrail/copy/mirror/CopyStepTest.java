@@ -8,6 +8,7 @@ import io.taffrail.copy.kafka.LogRequests.Written;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.run.Limits;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -50,33 +52,61 @@ class CopyStepTest {
 
     private long localStartOffset;
 
+    /** A partition, with the result of its last step. */
+    private static final class Item {
+        final PartitionRef partition;
+        final boolean isCompacted;
+        CopyPosition position;
+        CopyStep.Result result;
+
+        Item(int number, boolean isCompacted, CopyPosition position) {
+            this.partition = new PartitionRef(TOPIC_ID, "topic", number);
+            this.isCompacted = isCompacted;
+            this.position = position;
+        }
+
+        CopyStep.Claim claim() {
+            var leader = new Leader(BROKER, 0);
+            var route = new PartitionCopy.Route(partition, leader, leader);
+            return new CopyStep.Claim(
+                    0, partition, route, isCompacted, true, position, new Moment(1, 1));
+        }
+
+        void take(CopyStep.Result next) {
+            result = next;
+            position = next.position();
+        }
+    }
+
     @Test
     void aRestartedSourceWithALowerStableOffsetHasNotLostRecords() {
-        CopyStep.Item item = item(0, false, 10);
+        Item item = item(0, false, 10);
 
         step(_ -> response(4, 4), item);
+        assertThat(item.position.phase()).isEqualTo(CopyPosition.Phase.PROBING);
         step(_ -> response(4, 4), item);
+        assertThat(item.position.phase()).isEqualTo(CopyPosition.Phase.CONFIRMING);
         step(_ -> response(10, 10), item);
 
-        assertThat(item.position.problem).isNull();
-        assertThat(item.position.offset).isEqualTo(10);
+        assertThat(item.position.problem()).isNull();
+        assertThat(item.position.offset()).isEqualTo(10);
         assertThat(written).isEmpty();
     }
 
     @Test
     void aTieredPartitionThatReturnsNothingYetIsNotSkipped() {
-        CopyStep.Item item = item(0, false, 10);
+        Item item = item(0, false, 10);
 
         step(_ -> response(500, 500), item);
 
-        assertThat(item.position.offset).isEqualTo(10);
-        assertThat(item.position.reached).isNull();
-        assertThat(item.mayContinue).isFalse();
+        assertThat(item.position.offset()).isEqualTo(10);
+        assertThat(item.position.reached()).isNull();
+        assertThat(item.result.mayContinue()).isFalse();
     }
 
     @Test
     void aCompactedTailIsSkippedOnlyIfTheResponseHadRoomForIt() {
-        CopyStep.Item[] items = {item(0, true, 10), item(1, true, 10), item(2, true, 10)};
+        Item[] items = {item(0, true, 10), item(1, true, 10), item(2, true, 10)};
         var records =
                 MemoryRecords.withRecords(
                         10, Compression.NONE, 0, new SimpleRecord(new byte[1], new byte[1]));
@@ -87,21 +117,21 @@ class CopyStepTest {
                                 .setRecords(read.partition() == 1 ? records : MemoryRecords.EMPTY),
                 items);
 
-        assertThat(items).extracting(item -> item.position.offset).containsExactly(15L, 11L, 10L);
-        assertThat(items[0].hasSeenCompaction).isTrue();
-        assertThat(items[2].mayContinue).isTrue();
+        assertThat(items).extracting(item -> item.position.offset()).containsExactly(15L, 11L, 10L);
+        assertThat(items[0].result.hasSeenCompaction()).isTrue();
+        assertThat(items[2].result.mayContinue()).isTrue();
     }
 
     @Test
     void aPartitionAfterAnEmptyRemoteReadIsNotTakenForAHole() {
-        CopyStep.Item[] items = {item(0, false, 10), item(1, true, 10)};
+        Item[] items = {item(0, false, 10), item(1, true, 10)};
         alone = _ -> response(15, 15).setRecords(batch(10, 0, RECORD));
 
         step(_ -> response(15, 15), items);
 
         assertThat(written).isEmpty();
-        assertThat(items[1].position.reached).isNull();
-        assertThat(items).extracting(item -> item.isServed).containsExactly(true, false);
+        assertThat(items[1].position.reached()).isNull();
+        assertThat(items).extracting(item -> item.result.isServed()).containsExactly(true, false);
     }
 
     @Test
@@ -116,29 +146,29 @@ class CopyStepTest {
     @ParameterizedTest
     @CsvSource({"10, 15", "11, 10"})
     void onlyLocalOffsetsCanBeAHole(long localStart, long copiedOffset) {
-        CopyStep.Item item = item(0, true, 10);
+        Item item = item(0, true, 10);
         localStartOffset = localStart;
 
         step(_ -> response(15, 15), item);
 
-        assertThat(item.position.offset).isEqualTo(copiedOffset);
+        assertThat(item.position.offset()).isEqualTo(copiedOffset);
     }
 
     @ParameterizedTest
     @CsvSource({"1, false", "2, true"})
     void theLastRecordMustHaveItsEpochAlsoInALongerBatch(int epoch, boolean hasDiverged) {
-        CopyStep.Item item = restarted(true, 1);
+        Item item = restarted(true, 1);
 
         step(_ -> response(12, 12).setRecords(batch(9, epoch, RECORD, RECORD, RECORD)), item);
 
         assertThat(item.position.hasDiverged()).isEqualTo(hasDiverged);
-        assertThat(item.position.offset).isEqualTo(hasDiverged ? 10 : 12);
-        assertThat(item.hasSeenCompaction).isFalse();
+        assertThat(item.position.offset()).isEqualTo(hasDiverged ? 10 : 12);
+        assertThat(item.result.hasSeenCompaction()).isFalse();
     }
 
     @Test
     void anAbortedBatchInPlaceOfACopiedRecordIsNotTakenForCompaction() {
-        CopyStep.Item item = restarted(true, CopyPosition.UNKNOWN);
+        Item item = restarted(true, CopyPosition.UNKNOWN);
         var records =
                 MemoryRecords.withTransactionalRecords(
                         9, Compression.NONE, 7, (short) 0, 0, 2, RECORD, RECORD);
@@ -155,7 +185,7 @@ class CopyStepTest {
     @CsvSource({"true, 10, false", "true, 9, true", "false, 10, true"})
     void aReplicaMayLackAnEpochOnlyIfCompactionCanHaveRemovedIt(
             boolean isCompacted, long nextEpochOffset, boolean hasDiverged) {
-        CopyStep.Item item = restarted(isCompacted, 1);
+        Item item = restarted(isCompacted, 1);
         var earlier =
                 new FetchResponseData.EpochEndOffset().setEpoch(0).setEndOffset(nextEpochOffset);
         Function<FetchPartition, FetchResponseData.PartitionData> source =
@@ -165,20 +195,20 @@ class CopyStepTest {
                                 : response(11, 11).setRecords(batch(10, 2, RECORD));
 
         step(source, item);
-        assertThat(item.hasSeenCompaction).isEqualTo(!hasDiverged);
+        assertThat(item.result.hasSeenCompaction()).isEqualTo(!hasDiverged);
         step(source, item);
 
         assertThat(item.position.hasDiverged()).isEqualTo(hasDiverged);
-        assertThat(item.position.offset).isEqualTo(hasDiverged ? 10 : 11);
+        assertThat(item.position.offset()).isEqualTo(hasDiverged ? 10 : 11);
     }
 
     @Test
     void compactedOffsetsOfKafkaAreNoticedWhateverTheTopicsPolicyIsNow() {
-        CopyStep.Item item = item(0, false, 10);
+        Item item = item(0, false, 10);
 
         step(_ -> response(13, 13).setRecords(batch(12, 0, RECORD)), item);
 
-        assertThat(item.hasSeenCompaction).isTrue();
+        assertThat(item.result.hasSeenCompaction()).isTrue();
     }
 
     private static MemoryRecords batch(long offset, int epoch, SimpleRecord... records) {
@@ -186,11 +216,9 @@ class CopyStepTest {
     }
 
     /** The target ends with a record at offset 9, which has not been compared yet. */
-    private static CopyStep.Item restarted(boolean isCompacted, int lastEpoch) {
-        CopyStep.Item item = item(0, isCompacted, 10);
-        item.position.isConfirmed = false;
-        item.position.lastEpoch = lastEpoch;
-        return item;
+    private static Item restarted(boolean isCompacted, int lastEpoch) {
+        var earlier = new MirrorStatus.Partition(10, 10, 0, lastEpoch, 0, null);
+        return new Item(0, isCompacted, CopyPosition.of(earlier).located(new Written(0, 10)));
     }
 
     private static FetchResponseData.PartitionData response(long stableOffset, long highWatermark) {
@@ -200,24 +228,14 @@ class CopyStepTest {
                 .setLogStartOffset(0);
     }
 
-    private static CopyStep.Item item(int number, boolean isCompacted, long offset) {
-        var partition = new PartitionRef(TOPIC_ID, "topic", number);
-        var position = new CopyPosition();
-        position.onLocated(new Written(0, offset));
-        position.isConfirmed = true;
-        var leader = new Leader(BROKER, 0);
-        return new CopyStep.Item(
-                partition,
-                new PartitionCopy.Route(partition, leader, leader),
-                isCompacted,
-                true,
-                position,
-                new Moment(1, 1));
+    private static Item item(int number, boolean isCompacted, long offset) {
+        CopyPosition located =
+                CopyPosition.of(MirrorStatus.Partition.NOT_KNOWN).located(new Written(0, offset));
+        return new Item(number, isCompacted, located.advanced(Chunk.emptyUpTo(offset), offset));
     }
 
     private void step(
-            Function<FetchPartition, FetchResponseData.PartitionData> source,
-            CopyStep.Item... items) {
+            Function<FetchPartition, FetchResponseData.PartitionData> source, Item... items) {
         Connections from =
                 broker(request ->
                         switch (request) {
@@ -247,9 +265,10 @@ class CopyStepTest {
                         });
         new CopyStep(
                         Clusters.of(from, to, Run.inRealTime(Limits.of(1, 0, 0)), _ -> {}),
-                        List.of(items))
-                .run(_ -> {});
-        assertThat(items).allSatisfy(item -> assertThat(item.failure).isNull());
+                        Stream.of(items).map(Item::claim).toList())
+                .run(results ->
+                        results.forEach(each -> items[each.claim().target().number()].take(each)));
+        assertThat(items).allSatisfy(item -> assertThat(item.result.failure()).isNull());
     }
 
     private static Connections broker(UnaryOperator<ApiMessage> responses) {

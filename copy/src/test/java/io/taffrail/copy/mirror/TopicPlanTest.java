@@ -23,11 +23,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The settings for tiering that a mirrored topic gets. */
+/** Which topics are mirrored, and the settings that they get. */
 class TopicPlanTest {
     private static final PublicCluster.Topic TOPIC =
-            new PublicCluster.Topic("events", new UUID(0, 7), 1, 1, Map.of());
+            new PublicCluster.Topic("events", new UUID(0, 7), 1, 1, Map.of(), false);
     private static final Layout SOURCE =
             new Layout("source", List.of(), new TreeMap<>(Map.of("events", TOPIC)));
     private static final Map<String, Setting> TIERED =
@@ -108,6 +110,52 @@ class TopicPlanTest {
 
         assertThat(plan.continued).hasSize(1);
         assertThat(plan.changed).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "9223372036854775807, , 9223372036854775807",
+        "5000, , 5000",
+        "5000, 9223372036854775807, 5000",
+        "5000, 7, 7"
+    })
+    void theOldTimestampLimitAppliesUnlessANewerOneIsSet(
+            String difference, String after, String expected) {
+        Map<String, Setting> settings = new TreeMap<>();
+        settings.put("message.timestamp.difference.max.ms", new Setting(difference, false));
+        if (after != null) {
+            settings.put("message.timestamp.after.max.ms", new Setting(after, false));
+        }
+
+        assertThat(plan(settings).created.getFirst().settings())
+                .containsEntry("message.timestamp.after.max.ms", expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "__debezium-heartbeat.shop, false, false",
+        "__amazon_msk_connect_offsets_shop, false, false",
+        "_schemas, false, false",
+        "__amazon_msk_canary, false, true",
+        "__remote_log_metadata, false, true",
+        "__mirror_status, false, true",
+        "anything, true, true"
+    })
+    void onlyInternalTopicsAreLeftOut(String name, boolean isMarked, boolean isInternal) {
+        var topic = new PublicCluster.Topic(name, new UUID(0, 7), 1, 1, Map.of(), isMarked);
+
+        assertThat(TopicPlan.isInternal(topic)).isEqualTo(isInternal);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 00000000-0000-0000-0000-000000000007", "first, first"})
+    void aTopicOfTaffrailKeepsTheIdThatItsKeysReferTo(String own, String expected) {
+        assertThat(
+                        plan(Map.of("restore.topic.id", new Setting(own, false)))
+                                .created
+                                .getFirst()
+                                .settings())
+                .containsEntry("restore.topic.id", expected);
     }
 
     private void addStore() {

@@ -70,7 +70,7 @@ public final class Clients {
     public static final List<String> TOPICS = List.of(EVENTS, TABLE, OFFSETS, REPARTITION);
 
     public static final String GROUP = "group";
-    private static final String QUEUE = "queue";
+    public static final String QUEUE = "queue";
     private static final String TRANSACTIONAL_ID = "transactions";
     private static final int KEYS = 12;
 

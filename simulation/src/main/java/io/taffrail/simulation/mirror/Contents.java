@@ -1,12 +1,19 @@
 package io.taffrail.simulation.mirror;
 
 import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.Leader;
 import io.taffrail.copy.kafka.Logs;
 import io.taffrail.copy.kafka.Logs.Fetched;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
+import io.taffrail.protocol.wire.QueueCommand;
+import io.taffrail.protocol.wire.QueueCommandRequest;
+import io.taffrail.protocol.wire.QueueCommandResponse;
+import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueResult;
 import io.taffrail.simulation.backup.Clients;
 import io.taffrail.simulation.backup.Site;
 import java.io.IOException;
@@ -23,14 +30,20 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a {@code read_committed} consumer finds in a partition, read with Kafka's classes.
  *
  * @param committed the offset of the group, or -1
+ * @param queued the start offset of the queue, or -1
  */
 record Contents(
-        long startOffset, long endOffset, NavigableMap<Long, Entry> records, long committed) {
+        long startOffset,
+        long endOffset,
+        NavigableMap<Long, Entry> records,
+        long committed,
+        long queued) {
 
     /**
      * @param number that of its write
@@ -56,7 +69,40 @@ record Contents(
                         "read the group",
                         run.limits().timeoutMs(),
                         () -> committed(site, sockets, partition));
-        return new Contents(startOffset, endOffset, records.tailMap(startOffset, true), committed);
+        long queued = router.retry("read the queue", () -> queued(sockets, router, partition));
+        return new Contents(
+                startOffset, endOffset, records.tailMap(startOffset, true), committed, queued);
+    }
+
+    private static long queued(Connections sockets, Router router, PartitionRef partition)
+            throws IOException {
+        Leader leader = router.leaderOf(partition);
+        if (leader == null) {
+            throw new IOException(partition + " has no leader");
+        }
+        var command =
+                QueueCommand.of(
+                        Clients.QUEUE,
+                        partition.topicId(),
+                        QueueCommand.Action.DESCRIBE,
+                        List.of(QueueCommand.Item.of(partition.number())));
+        QueueResult result =
+                ((QueueCommandResponse)
+                                sockets.send(
+                                        leader.address(),
+                                        new QueueCommandRequest(command),
+                                        (short) 0))
+                        .results()
+                        .getFirst();
+        if (result.error() != null && !result.hasFailedWith(ErrorCode.GROUP_ID_NOT_FOUND)) {
+            throw new IOException("the queue is not loaded");
+        }
+        return result.counts() instanceof QueueCounts counts ? counts.startOffset() : -1;
+    }
+
+    /** Those of the offsets that the queue has not finished, or null without a queue. */
+    @Nullable List<Long> unfinished(Set<Long> offsets) {
+        return queued < 0 ? null : offsets.stream().filter(offset -> offset >= queued).toList();
     }
 
     private static long read(Fetched fetched, Map<Long, Entry> records) {

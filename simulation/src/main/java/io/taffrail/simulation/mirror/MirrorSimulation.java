@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,7 @@ public final class MirrorSimulation {
     private final Site source;
     private final Site target;
     private final TargetTraffic traffic;
+    private final KeyedWrites keyed;
     private int sweptSteps;
     private int crashes;
     private int records;
@@ -79,7 +81,21 @@ public final class MirrorSimulation {
         workers = 1 + random.nextInt(6);
         source = new Site(random, 3);
         target = new Site(random, 1 + random.nextInt(4), source);
-        traffic = new TargetTraffic(target);
+        traffic = new TargetTraffic(target, this::acknowledgedEnd);
+        keyed = new KeyedWrites(source);
+    }
+
+    private long acknowledgedEnd(PartitionRef copy) {
+        TopicImage topic = source.image().topic(copy.topic());
+        return topic == null
+                ? 0
+                : ledger
+                        .acknowledgedOffsets(
+                                new PartitionRef(topic.id(), topic.name(), copy.number()))
+                        .stream()
+                        .mapToLong(offset -> offset + 1)
+                        .max()
+                        .orElse(0);
     }
 
     private static MirrorOptions options(Collection<String> excluded) {
@@ -90,10 +106,11 @@ public final class MirrorSimulation {
         try (source) {
             step(this::reuseTopicName);
             step(() -> Clients.TOPICS.forEach(clients()::createTopic));
+            step(keyed::createTopics);
             mirrorWithFaults();
             step(() ->
                     mirrorUntil(() ->
-                            Clients.TOPICS.stream()
+                            Stream.concat(Clients.TOPICS.stream(), Stream.of(KeyedWrites.TOPIC))
                                     .allMatch(name -> target.image().topic(name) != null)));
             step(this::promoteTooEarly);
             step(this::promote);
@@ -146,6 +163,7 @@ public final class MirrorSimulation {
         source.repeat(100, clients()::transact);
         source.repeat(200, clients()::importRow);
         source.repeat(200, clients()::process);
+        source.repeat(400, keyed::write);
         if (release != Release.KAFKA_2_8_WITHOUT_TOPIC_IDS && random.nextInt(3) == 0) {
             source.repeat(12_000, clients()::recreateTopic);
         }
@@ -317,6 +335,9 @@ public final class MirrorSimulation {
                         Objects.requireNonNull(statuses.get(name)).partitions().get(i).problem());
             }
         }
+        if (release == Release.TAFFRAIL) {
+            keyed.requireAllIn(traffic.copiedKeys());
+        }
         checkVerification();
     }
 
@@ -371,6 +392,13 @@ public final class MirrorSimulation {
             throw new Violation(
                     "the group is at %d of %s instead of %d",
                     copy.committed(), to, original.committed());
+        }
+        // The simulated queue is not registered at a coordinator, so Kafka's API does not list it.
+        if (release == Release.TAFFRAIL
+                && !Objects.equals(copy.unfinished(found.keySet()), original.unfinished(found.keySet()))) {
+            throw new Violation(
+                    "the queue starts at %d of %s instead of %d",
+                    copy.queued(), to, original.queued());
         }
     }
 

@@ -2,10 +2,14 @@ package io.taffrail.simulation.mirror;
 
 import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.kafka.Positions;
+import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;
-import io.taffrail.protocol.wire.RestoredRecords;
+import io.taffrail.protocol.wire.QueueCommand;
+import io.taffrail.protocol.wire.QueueCommandRequest;
 import io.taffrail.simulation.backup.Site;
 import io.taffrail.simulation.cluster.Violation;
 import java.io.IOException;
@@ -16,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -24,16 +29,25 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/** Watches what mirrors send to the target. No group is ever ahead of the copied records. */
+/**
+ * Watches what mirrors send to the target. No group, queue or idempotency key is ever ahead of the
+ * copied records.
+ */
 final class TargetTraffic {
 
     private final Site site;
     private final Map<PartitionRef, Long> ends = new HashMap<>();
     private final Map<PartitionRef, Set<Long>> sent = new HashMap<>();
-    private final Map<PartitionRef, Long> firstWritten = new HashMap<>();
+    private final Map<PartitionRef, Long> neededFrom = new HashMap<>();
+    private final Set<Long> keys = new HashSet<>();
+    private final ToLongFunction<PartitionRef> sourceEnds;
 
-    TargetTraffic(Site site) {
+    /**
+     * @param sourceEnds the end of the acknowledged records that a partition has in the source
+     */
+    TargetTraffic(Site site, ToLongFunction<PartitionRef> sourceEnds) {
         this.site = site;
+        this.sourceEnds = sourceEnds;
     }
 
     Connections watch(Connections sockets) {
@@ -49,13 +63,15 @@ final class TargetTraffic {
                 if (request instanceof OffsetCommitRequestData commit) {
                     check(commit);
                 }
-                if (!(request instanceof ProduceRequestData produce
-                        && RestoredRecords.areIn(produce))) {
+                if (request instanceof QueueCommandRequest(QueueCommand command)) {
+                    check(command);
+                }
+                if (!(request instanceof ProduceRequestData produce)) {
                     return sockets.send(node, request, version);
                 }
-                Map<PartitionRef, Long> firstOffsets = onSending(produce);
+                Map<PartitionRef, Runnable> effects = onSending(produce);
                 var response = (ProduceResponseData) sockets.send(node, request, version);
-                onWritten(firstOffsets, response);
+                onWritten(effects, response);
                 return response;
             }
         };
@@ -66,33 +82,89 @@ final class TargetTraffic {
         return new PartitionRef(topic.id(), topic.name(), number);
     }
 
-    private Map<PartitionRef, Long> onSending(ProduceRequestData request) {
-        Map<PartitionRef, Long> firstOffsets = new HashMap<>();
+    /** Returns what follows from the success of each write. */
+    private Map<PartitionRef, Runnable> onSending(ProduceRequestData request) {
+        Map<PartitionRef, Runnable> effects = new HashMap<>();
         for (var topic : request.topicData()) {
             for (var data : topic.partitionData()) {
                 PartitionRef partition = partition(topic.topicId(), data.index());
-                for (var record : ((MemoryRecords) data.records()).records()) {
-                    sent.computeIfAbsent(partition, _ -> new HashSet<>()).add(record.offset());
-                    firstOffsets.putIfAbsent(partition, record.offset());
+                var records = (MemoryRecords) data.records();
+                switch (partition.topic()) {
+                    case MirrorStatus.TOPIC -> effects.put(partition, () -> onReported(records));
+                    case IdempotencyTopic.NAME -> {
+                        List<Long> some = KeyedWrites.keysIn(records);
+                        some.forEach(key -> check(key, partition));
+                        effects.put(partition, () -> keys.addAll(some));
+                    }
+                    default -> {
+                        for (var record : records.records()) {
+                            sent.computeIfAbsent(partition, _ -> new HashSet<>())
+                                    .add(record.offset());
+                        }
+                    }
                 }
             }
         }
-        return firstOffsets;
+        return effects;
     }
 
-    private void onWritten(Map<PartitionRef, Long> firstOffsets, ProduceResponseData response) {
+    private void onWritten(Map<PartitionRef, Runnable> effects, ProduceResponseData response) {
         for (var topic : response.responses()) {
             for (var result : topic.partitionResponses()) {
                 PartitionRef partition = partition(topic.topicId(), result.index());
                 if (result.errorCode() == Errors.NONE.code()) {
                     ends.merge(partition, result.baseOffset(), Math::max);
-                    firstWritten.merge(
-                            partition,
-                            firstOffsets.getOrDefault(partition, Long.MAX_VALUE),
-                            Math::min);
+                    effects.getOrDefault(partition, () -> {}).run();
                 }
             }
         }
+    }
+
+    /** Once a partition is reported to have caught up, it needs all later records. */
+    private void onReported(MemoryRecords statuses) {
+        for (var record : statuses.records()) {
+            UUID topicId = MirrorStatus.topicId(record.key());
+            List<MirrorStatus.Partition> all =
+                    topicId == null ? List.of() : MirrorStatus.decode(record.value()).partitions();
+            for (int i = 0; topicId != null && i < all.size(); i++) {
+                if (all.get(i).copiedUpToMs() >= 0) {
+                    neededFrom.computeIfAbsent(
+                            partition(WireIds.wire(topicId), i), sourceEnds::applyAsLong);
+                }
+            }
+        }
+    }
+
+    private void check(long key, PartitionRef written) {
+        TopicImage topic = site.image().topic(KeyedWrites.TOPIC);
+        long endOffset =
+                topic == null ? 0 : ends.getOrDefault(PartitionRef.allOf(topic).getFirst(), 0L);
+        if (key > endOffset) {
+            throw new Violation(
+                    "the key for offset %d is copied, but the records end at %d",
+                    key - 1, endOffset);
+        }
+        int partitions =
+                Objects.requireNonNull(site.image().topic(written.topicId())).partitions().size();
+        Violation.require(
+                key % partitions == written.number(),
+                "a key is copied to a partition where it is not found");
+    }
+
+    private void check(QueueCommand command) {
+        for (int i = 0; i < command.snapshots().size(); i++) {
+            PartitionRef partition =
+                    partition(WireIds.wire(command.topicId()), command.items().get(i).partition());
+            long frontier = Positions.frontier(command.snapshots().get(i));
+            if (frontier > ends.getOrDefault(partition, 0L)) {
+                throw new Violation(
+                        "the queue is moved to %d, beyond the end of %s", frontier, partition);
+            }
+        }
+    }
+
+    Set<Long> copiedKeys() {
+        return keys;
     }
 
     private void check(OffsetCommitRequestData commit) {
@@ -114,11 +186,11 @@ final class TargetTraffic {
         return ends.getOrDefault(partition, 0L) == 0;
     }
 
-    /** Those of the source's offsets that were left out after the copy had begun. */
+    /** Those of the source's offsets that were left out after the copy had caught up. */
     List<Long> skipped(PartitionRef partition, List<Long> offsets) {
         return offsets.stream()
                 .filter(offset ->
-                        offset > firstWritten.getOrDefault(partition, Long.MAX_VALUE)
+                        offset >= neededFrom.getOrDefault(partition, Long.MAX_VALUE)
                                 && !sent.getOrDefault(partition, Set.of()).contains(offset))
                 .toList();
     }

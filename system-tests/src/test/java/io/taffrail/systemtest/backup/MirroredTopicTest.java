@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Partition;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
@@ -337,6 +338,23 @@ class MirroredTopicTest {
     }
 
     @Test
+    void aToolThatManagesSettingsNeitherSeesNorDeletesItsState() throws Exception {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, "prices");
+        var deletion =
+                new AlterConfigOp(
+                        new ConfigEntry(MirrorConfigs.IN_PROGRESS, null),
+                        AlterConfigOp.OpType.DELETE);
+
+        assertThat(admin.describeConfigs(List.of(topic)).all().get().get(topic).entries())
+                .filteredOn(each -> each.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                .extracting(ConfigEntry::name)
+                .containsExactly("cleanup.policy");
+        assertThatThrownBy(
+                        admin.incrementalAlterConfigs(Map.of(topic, List.of(deletion))).all()::get)
+                .hasMessageContaining("mirror promote --topics prices");
+    }
+
+    @Test
     void batchesStayUnchangedAndOnlyTheMirrorDeletesThemUntilThePromotion() throws Exception {
         mirror.create(
                 "events",
@@ -446,7 +464,7 @@ class MirroredTopicTest {
 
         promote("_schemas");
         soon().untilAsserted(
-                        () -> assertThat(register("sizes-value", "long")).contains("\"id\":58"));
+                        () -> assertThat(register("sizes-value", "long")).contains("\"id\":10058"));
     }
 
     @Test
@@ -491,6 +509,7 @@ class MirroredTopicTest {
         soon().untilAsserted(() ->
                 assertThat(curl("/ui/v1/overview")).contains("the status cannot be read"));
 
+        mirror.reportProblem(topic, MirrorReport.Kind.GROUPS, "A group is not copied.");
         long earlierMs = System.currentTimeMillis() - 600_000;
         mirror.report(topic, earlierMs, new Partition(1_007, 1_007, earlierMs, 0, 0, null));
         soon().untilAsserted(() ->
@@ -503,7 +522,8 @@ class MirroredTopicTest {
                                                 "cluster",
                                                 "health")
                                         .output())
-                        .containsPattern("mirror of a-standby.* has stopped"));
+                        .containsPattern("mirror of a-standby.* has stopped")
+                        .contains("copy of group offsets is incomplete"));
         assertThat(json("/ui/v1/topics/" + topic).at("/mirror/lagSeconds").asDouble())
                 .isGreaterThanOrEqualTo(600);
 
@@ -706,16 +726,16 @@ class MirroredTopicTest {
     }
 
     private static void promote(String topic) throws Exception {
-        var deletion =
-                new AlterConfigOp(
-                        new ConfigEntry(MirrorConfigs.IN_PROGRESS, null),
-                        AlterConfigOp.OpType.DELETE);
-        admin.incrementalAlterConfigs(
-                        Map.of(
-                                new ConfigResource(ConfigResource.Type.TOPIC, topic),
-                                List.of(deletion)))
-                .all()
-                .get();
+        Program promotion =
+                TaffrailCommand.run(
+                        "mirror",
+                        "promote",
+                        "--force",
+                        "--topics",
+                        topic,
+                        "-b",
+                        node.bootstrapServers());
+        assertThat(promotion.exitCode()).as(promotion.output()).isZero();
     }
 
     private static String register(String subject, String type) {

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A {@code taffrail up} process on its own loopback address. */
 final class GrowingNode implements AutoCloseable {
@@ -20,6 +22,7 @@ final class GrowingNode implements AutoCloseable {
     final Path data;
     final String kafka;
     final String http;
+    final Map<String, String> environment = new HashMap<>();
     private final int kafkaPort = FreePorts.next();
     private final int httpPort = FreePorts.next();
     private final int controllerPort = FreePorts.nextPair();
@@ -55,11 +58,9 @@ final class GrowingNode implements AutoCloseable {
         if (command.contains("--cluster") || command.contains("--join")) {
             command.addAll(List.of("--controller-port", "" + controllerPort));
         }
-        process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        var builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
+        process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 
     void up(String... options) throws IOException {

@@ -99,7 +99,8 @@ class MirrorAccessTest {
                     .all()
                     .get();
 
-            try (var mirror = new MirrorProcess(directory, from, "-b", target.servers)) {
+            try (var mirror =
+                    new MirrorProcess(directory, from, "--without-users", "-b", target.servers)) {
                 target.awaitCopyOf(source, "second");
                 await().atMost(TIMEOUT)
                         .untilAsserted(() -> {

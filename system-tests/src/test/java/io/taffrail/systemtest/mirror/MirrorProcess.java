@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** {@code taffrail mirror run} in a separate process. */
-final class MirrorProcess implements AutoCloseable {
+public final class MirrorProcess implements AutoCloseable {
 
     private final Process process;
     private final Path log;
 
-    MirrorProcess(Path directory, String... options) throws IOException {
+    public MirrorProcess(Path directory, String... options) throws IOException {
         log = Files.createTempFile(directory, "mirror", ".log");
         List<String> command =
                 new ArrayList<>(List.of(Path.of("..", "taffrail").toString(), "mirror", "run"));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.taffrail.copy.RestoredBatches;
 import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.Logs;
@@ -21,8 +22,11 @@ import io.taffrail.copy.run.Run;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.UpOptions;
+import io.taffrail.systemtest.Program;
 import io.taffrail.systemtest.TaffrailCommand;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +40,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -57,13 +62,22 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.CloseOptions;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.Consumed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mirrors a stock Kafka, as a user who may only read it. Each test has its own topics. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
 class MirrorTest {
 
@@ -171,6 +185,7 @@ class MirrorTest {
                                 acl(ResourceType.TOPIC, "*", AclOperation.READ),
                                 acl(ResourceType.TOPIC, "*", AclOperation.DESCRIBE_CONFIGS),
                                 acl(ResourceType.GROUP, "*", AclOperation.DESCRIBE),
+                                acl(ResourceType.GROUP, "*", AclOperation.DESCRIBE_CONFIGS),
                                 acl(ResourceType.CLUSTER, "kafka-cluster", AclOperation.DESCRIBE),
                                 acl(
                                         ResourceType.CLUSTER,
@@ -196,7 +211,9 @@ class MirrorTest {
         }
     }
 
+    /** The first promotion of any test ends the copy of ACLs. */
     @Test
+    @Order(1)
     void aMigrationKeepsRecordsOffsetsSchemasAndAccessControl() throws Exception {
         List<String> topics = List.of("shop.orders", "shop.stamped", "shop.large", "shop.payments");
         fillShop();
@@ -215,8 +232,8 @@ class MirrorTest {
                 .all()
                 .get();
         assertThat(succeeds(target.mirror("run", sourceConfig, "--topics=shop.*", "--dry-run")))
-                .containsPattern("shop.stamped +create +1 +1 +7")
-                .contains("would copy 5 topics, 2 groups, 5 ACLs");
+                .containsPattern("shop.stamped +create +1 +1 +7 +\\d+ B")
+                .contains("would copy 5 topics, 2 groups, 6 ACLs");
         assertThat(target.admin.listTopics().names().get()).doesNotContainAnyElementsOf(topics);
 
         try (var mirror =
@@ -471,13 +488,212 @@ class MirrorTest {
                                         "--topics=lost.tombstone",
                                         "--idle=0s")))
                 .contains(problems[3]);
+        assertThat(
+                        fails(
+                                target.mirror(
+                                        "promote",
+                                        sourceConfig,
+                                        "--topics=lost.tombstone",
+                                        "--idle=0s",
+                                        "--dry-run")))
+                .contains(problems[3], "--force --topics lost.tombstone");
         assertThat(target.read("lost.recreated")).hasSize(3);
         assertThat(target.read("lost.deleted")).hasSize(3);
 
         assertThat(succeeds(target.mirror("promote", "--force", "--topics=lost.deleted")))
-                .containsPattern("lost.deleted +20\\S+Z +0");
+                .containsPattern("lost.deleted +20\\S+Z +unknown");
         target.write("lost.deleted", 1);
         assertThat(target.read("lost.deleted")).hasSize(4);
+    }
+
+    @Test
+    void withItsSourceAForcedPromotionFinishesEveryHealthyTopic() throws Exception {
+        for (String topic : List.of("forced.orders", "forced.scratch")) {
+            source.create(topic, 1);
+            source.write(topic, 10);
+        }
+        try (var _ = new Running(connect(source), "forced.*")) {
+            target.awaitCopyOf(source, "forced.orders");
+            target.awaitCopyOf(source, "forced.scratch");
+        }
+        source.admin.deleteTopics(List.of("forced.scratch")).all().get();
+        source.write("forced.orders", 90);
+        source.commit("forced", "forced.orders", 95);
+
+        assertThat(fails(target.mirror("promote", sourceConfig, "--topics=forced.*", "--idle=0s")))
+                .contains("--force --topics forced.scratch`");
+        assertThat(
+                        succeeds(
+                                target.mirror(
+                                        "promote",
+                                        sourceConfig,
+                                        "--topics=forced.*",
+                                        "--idle=0s",
+                                        "--force",
+                                        "--without-acls")))
+                .containsPattern("forced.orders +20\\S+Z +0")
+                .containsPattern("forced.scratch +\\S+ +unknown");
+        assertThat(target.read("forced.orders")).hasSize(100);
+        assertThat(target.committed("forced")).containsValue("95 note");
+    }
+
+    @Test
+    void aGroupThatCannotBeReadIsNamedAndStopsOnlyItself() throws Exception {
+        var denial =
+                new AclBinding(
+                        new ResourcePattern(ResourceType.GROUP, "hidden", PatternType.LITERAL),
+                        new AccessControlEntry(
+                                "User:mirror", "*", AclOperation.DESCRIBE, AclPermissionType.DENY));
+        source.create("partly", 1);
+        source.write("partly", 10);
+        source.commit("hidden", "partly", 6);
+        source.commit("visible", "partly", 5);
+        source.admin.createAcls(List.of(denial)).all().get();
+        String problem = "The offsets of group hidden are not copied";
+        String topics = "--topics=partly";
+        try (var _ =
+                new MirrorProcess(
+                        directory,
+                        sourceConfig,
+                        topics,
+                        "--exclude=_schemas",
+                        "--without-acls",
+                        "-b",
+                        target.servers)) {
+            awaitCommitted("5 note", "visible");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(fails(target.mirror("status", topics)))
+                                    .contains(problem)
+                                    .containsPattern("group offsets +problem"));
+            assertThat(fails(target.mirror("verify", sourceConfig, topics)))
+                    .contains("found 1 problem");
+            assertThat(fails(target.mirror("promote", sourceConfig, topics, "--dry-run")))
+                    .contains(problem);
+            assertThat(succeeds(target.mirror("promote", "--force", topics, "--dry-run")))
+                    .contains(problem);
+            succeeds(
+                    target.mirror(
+                            "promote",
+                            sourceConfig,
+                            topics,
+                            "--dry-run",
+                            "--exclude-groups=hidden"));
+
+            source.admin.deleteAcls(List.of(denial.toFilter())).all().get();
+            awaitCommitted("6 note", "hidden");
+            await().atMost(TIMEOUT).untilAsserted(() -> succeeds(target.mirror("status", topics)));
+        } finally {
+            source.admin.deleteAcls(List.of(denial.toFilter())).all().get();
+            source.admin.deleteConsumerGroups(List.of("hidden")).all().get();
+        }
+    }
+
+    @Test
+    void aShareGroupContinuesAtItsStartOffsetAndAStreamsGroupIsInUse() throws Exception {
+        var partition = new TopicPartition("jobs", 0);
+        var group = new ConfigResource(ConfigResource.Type.GROUP, "workers");
+        var setting =
+                new AlterConfigOp(
+                        new ConfigEntry("share.isolation.level", "read_committed"),
+                        AlterConfigOp.OpType.SET);
+        source.create("jobs", 1);
+        source.write("jobs", 10);
+        source.admin.incrementalAlterConfigs(Map.of(group, List.of(setting))).all().get();
+        source.admin.alterShareGroupOffsets("workers", Map.of(partition, 4L)).all().get();
+        try (var _ = new Running(connect(source), "jobs")) {
+            target.awaitCopyOf(source, "jobs");
+        }
+        String[] promote = {
+            "promote", sourceConfig, "--topics=jobs", "--idle=0s", "--without-acls"
+        };
+        var topology = new StreamsBuilder();
+        topology.stream("jobs", Consumed.with(Serdes.ByteArray(), Serdes.ByteArray()))
+                .foreach((_, _) -> {});
+        var settings = new Properties();
+        settings.putAll(
+                Map.of(
+                        "bootstrap.servers", source.servers,
+                        "application.id", "idle-stream",
+                        "group.protocol", "streams",
+                        "commit.interval.ms", "3600000",
+                        "state.dir", directory.resolve("streams").toString()));
+        var streams = new KafkaStreams(topology.build(), settings);
+        try {
+            streams.start();
+            await().atMost(TIMEOUT)
+                    .failFast(() -> streams.state().hasCompletedShutdown())
+                    .until(() -> streams.state() == KafkaStreams.State.RUNNING);
+            assertThat(fails(target.mirror(promote))).contains("are committing: idle-stream.");
+        } finally {
+            streams.close(
+                    CloseOptions.groupMembershipOperation(
+                            CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+        }
+
+        await().atMost(TIMEOUT).untilAsserted(() -> succeeds(target.mirror(promote)));
+        assertThat(
+                        target.admin
+                                .listShareGroupOffsets(
+                                        Map.of("workers", new ListShareGroupOffsetsSpec()))
+                                .partitionsToOffsetInfo("workers")
+                                .get()
+                                .get(partition)
+                                .startOffset())
+                .isEqualTo(4);
+        assertThat(
+                        target.admin
+                                .describeConfigs(List.of(group))
+                                .all()
+                                .get()
+                                .get(group)
+                                .get("share.isolation.level")
+                                .value())
+                .isEqualTo("read_committed");
+    }
+
+    @Test
+    void theClientFileIsEnoughToRequestAnOAuthToken() throws Exception {
+        var requests = new AtomicInteger();
+        var issuer =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        issuer.createContext(
+                "/",
+                exchange -> {
+                    requests.incrementAndGet();
+                    exchange.sendResponseHeaders(401, -1);
+                    exchange.close();
+                });
+        issuer.start();
+        try {
+            Path file =
+                    Files.writeString(
+                            directory.resolve("oauth.properties"),
+                            """
+                            bootstrap.servers=%s
+                            security.protocol=SASL_PLAINTEXT
+                            sasl.mechanism=OAUTHBEARER
+                            sasl.oauthbearer.token.endpoint.url=http://127.0.0.1:%d/token
+                            sasl.login.callback.handler.class=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler
+                            sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId="mirror" clientSecret="made-up";
+                            """
+                                    .formatted(source.servers, issuer.getAddress().getPort()));
+
+            Program run =
+                    Program.run(
+                            "../taffrail",
+                            "mirror",
+                            "run",
+                            "--dry-run",
+                            "--source-config=" + file,
+                            "-b",
+                            target.servers);
+
+            assertThat(fails(run)).contains("401").doesNotContain("made-up");
+            assertThat(requests).hasPositiveValue();
+        } finally {
+            issuer.stop(0);
+        }
     }
 
     @Test

@@ -60,6 +60,9 @@ final class StockKafka implements AutoCloseable {
                     offsets.topic.num.partitions=3
                     transaction.state.log.num.partitions=3
                     group.initial.rebalance.delay.ms=0
+                    share.coordinator.state.topic.num.partitions=1
+                    share.coordinator.state.topic.replication.factor=%7$d
+                    share.coordinator.state.topic.min.isr=%8$d
                     log.retention.hours=1000
                     log.cleaner.backoff.ms=200
                     log.cleaner.dedupe.buffer.size=4000000

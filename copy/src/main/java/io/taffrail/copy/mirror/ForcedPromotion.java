@@ -1,0 +1,82 @@
+package io.taffrail.copy.mirror;
+
+import io.taffrail.copy.SchemaIdMargin;
+import io.taffrail.copy.kafka.Connections;
+import io.taffrail.copy.kafka.Logs;
+import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.metadata.StateTopics;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Makes mirrored topics writable as they are, without the source. */
+public final class ForcedPromotion {
+
+    private ForcedPromotion() {}
+
+    /**
+     * @return how far each topic had come; empty if an earlier command has promoted all
+     */
+    public static List<TopicStatus> promote(
+            Connections target,
+            MirrorOptions options,
+            Run run,
+            Consumer<String> notes,
+            boolean isDryRun) {
+        var router = new Router(target, run);
+        List<MirroredTopic> selected =
+                MirroredTopic.allIn(router.metadata()).stream()
+                        .filter(topic -> options.selects(topic.name()))
+                        .toList();
+        Promotion.requireAny(selected, options, "from any cluster");
+        List<MirroredTopic> topics =
+                selected.stream().filter(topic -> !topic.isPromoted()).toList();
+        Map<PartitionRef, Long> ends = Map.of();
+        if (!isDryRun) {
+            topics.forEach(topic -> reserveSchemaIds(router, topic, run));
+            var fence = new Fence(router, new Notes(notes));
+            fence.promote(topics);
+            ends = fence.await(selected);
+        }
+        try {
+            return TopicStatus.readOf(router, topics, ends, run);
+        } catch (CopyException e) {
+            notes.accept("It is not known what may be missing. " + e.getMessage());
+            Map<PartitionRef, Long> known = ends;
+            return topics.stream()
+                    .map(topic -> TopicStatus.of(topic, null, known, run.nowMs()))
+                    .toList();
+        }
+    }
+
+    /**
+     * Copied records can refer to schemas that were not copied. New ones must not get their ids.
+     */
+    static void reserveSchemaIds(Router router, MirroredTopic schemas, Run run) {
+        if (!schemas.name().equals(StateTopics.SCHEMAS)) {
+            return;
+        }
+        var logs = new Logs(router);
+        var margin = new SchemaIdMargin();
+        PartitionRef partition = PartitionRef.allOf(schemas.image()).getFirst();
+        long offset = 0;
+        long endOffset = logs.restore(partition, ByteBuffer.allocate(0));
+        do {
+            while (offset < endOffset) {
+                Chunk chunk =
+                        Chunk.of(
+                                partition,
+                                logs.fetch(partition, offset, -1, run.limits().objectBytes()),
+                                offset);
+                chunk.records().forEach(margin::add);
+                offset = chunk.endOffset();
+            }
+            endOffset = logs.restore(partition, margin.batchAt(offset, run.nowMs()));
+            // A running mirror may have taken that offset.
+        } while (endOffset != offset + 1);
+    }
+}

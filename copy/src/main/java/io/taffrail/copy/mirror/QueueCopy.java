@@ -1,0 +1,267 @@
+package io.taffrail.copy.mirror;
+
+import io.taffrail.copy.backup.StoredQueues;
+import io.taffrail.copy.kafka.Administration;
+import io.taffrail.copy.kafka.Administration.Commit;
+import io.taffrail.copy.kafka.Groups;
+import io.taffrail.copy.kafka.Groups.Group;
+import io.taffrail.copy.kafka.Positions;
+import io.taffrail.copy.kafka.QueueStates;
+import io.taffrail.copy.kafka.ShareGroups;
+import io.taffrail.copy.mirror.SourceQueues.Position;
+import io.taffrail.copy.mirror.SourceQueues.Queue;
+import io.taffrail.copy.mirror.SourceQueues.Snapshot;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.wire.QueueKey;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the target's queues and webhooks follow the source's, also backward, so that no job is
+ * skipped. Used by one thread.
+ */
+final class QueueCopy {
+
+    private static final int SETTINGS_AT_ONCE = 2_000;
+
+    private final Clusters clusters;
+    private final MirrorOptions options;
+    private final PartitionCopies copies;
+    private final Groups groups;
+    private final ShareGroups shareGroups;
+    private final QueueStates states;
+    private final Administration administration;
+
+    /** What this process has last written for each queue. */
+    private final Map<Queue, Written> written = new HashMap<>();
+
+    /** The source's queues when the target's were last compared with them, or null. */
+    private @Nullable Set<Queue> compared;
+
+    // These belong to the round in progress.
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> delays = new ArrayList<>();
+    private Map<String, Group> listed = Map.of();
+
+    /**
+     * @param positions a snapshot or an offset for each partition
+     */
+    private record Written(UUID topicId, Map<Integer, Object> positions) {}
+
+    QueueCopy(Clusters clusters, MirrorOptions options, PartitionCopies copies) {
+        this.clusters = clusters;
+        this.options = options;
+        this.copies = copies;
+        this.groups = new Groups(clusters.target());
+        this.shareGroups = new ShareGroups(clusters.target());
+        this.states = new QueueStates(clusters.router());
+        this.administration = new Administration(clusters.router());
+    }
+
+    Round copy(Snapshot source) throws IOException {
+        if (source.queues().isEmpty() && source.settings().isEmpty() && markedGroups().isEmpty()) {
+            return source.read();
+        }
+        problems.clear();
+        problems.addAll(source.read().problems());
+        delays.clear();
+        delays.addAll(source.read().delays());
+        clusters.target().refresh();
+        listed = groups.list();
+        var ends = new CopiedEnds(clusters, copies.views(), source.read().copiedUpToMs());
+        QueuePlan plan = plan(source, ends);
+        for (var some :
+                plan.settings.stream().gather(Gatherers.windowFixed(SETTINGS_AT_ONCE)).toList()) {
+            administration.importOnce(some);
+        }
+        written.keySet().retainAll(source.queues().keySet());
+        Set<String> failed = new HashSet<>();
+        source.queues()
+                .forEach((queue, positions) -> {
+                    if (!plan.foreign.contains(queue.group())
+                            && !attempt(queue, "copied", () -> copy(queue, positions, ends))) {
+                        failed.add(queue.group());
+                    }
+                });
+        administration.importOnce(plan.webhooks(failed));
+        // Kafka's API also omits the groups that the user may not describe.
+        if (source.image() != null && !source.queues().keySet().equals(compared)) {
+            compared =
+                    removeDeleted(source, ends, plan) ? Set.copyOf(source.queues().keySet()) : null;
+        }
+        return new Round(ends.copiedUpToMs(), List.copyOf(problems), List.copyOf(delays));
+    }
+
+    private QueuePlan plan(Snapshot source, CopiedEnds ends) throws IOException {
+        MetadataImage target = clusters.router().image();
+        MetadataImage image = source.image();
+        Predicate<Webhook.Id> isSelected =
+                id -> options.selectsGroup(id.group()) && ends.topicId(id.topic()) != null;
+        // A topic may have been promoted since the snapshot.
+        Set<String> current = new HashSet<>();
+        source.queues().keySet().stream()
+                .filter(queue -> ends.topicId(queue.topic()) != null)
+                .forEach(queue -> current.add(queue.group()));
+        Map<Webhook.Id, Webhook> webhooks = image == null ? Map.of() : image.access().webhooks();
+        webhooks.keySet().stream().filter(isSelected).forEach(id -> current.add(id.group()));
+        Map<String, Map<String, String>> settings = new TreeMap<>(source.settings());
+        settings.keySet().retainAll(current);
+        var plan = new QueuePlan(target, clusters.source().layout().clusterId(), settings);
+        if (image != null && options.withUsers()) {
+            Trust trust =
+                    webhooks.isEmpty()
+                            ? null
+                            : Trust.of(clusters.primary().router(), clusters.router());
+            plan.planWebhooks(
+                    webhooks,
+                    isSelected,
+                    webhook ->
+                            Objects.requireNonNull(trust).objection(webhook.creator().principal()));
+        }
+        problems.addAll(plan.problems);
+        return plan;
+    }
+
+    private List<String> markedGroups() {
+        MetadataImage target = clusters.router().image();
+        String source = clusters.source().layout().clusterId();
+        return target.configuredNames(ConfigResource.Type.GROUP).stream()
+                .filter(options::selectsGroup)
+                .filter(group ->
+                        source.equals(
+                                target.configs(ConfigResource.group(group))
+                                        .get(MirrorConfigs.SOURCE)))
+                .toList();
+    }
+
+    /** Returns whether it has succeeded. One queue's failure does not affect the others. */
+    private boolean attempt(Object subject, String verb, Tasks.Action action) {
+        String failure = "The %s is not %s: ".formatted(subject, verb);
+        try {
+            action.run();
+            return true;
+        } catch (IOException e) {
+            delays.add(failure + e.getMessage());
+        } catch (CopyException e) {
+            problems.add(failure + e.getMessage() + " Leave it out with --exclude-groups.");
+        }
+        return false;
+    }
+
+    private void copy(Queue queue, Map<Integer, Position> positions, CopiedEnds ends)
+            throws IOException {
+        if (listed.get(queue.group()) instanceof Group group && group.hasMembers()) {
+            written.remove(queue);
+            clusters.notes()
+                    .add(
+                            "The %s is not copied while it has members in the target."
+                                    .formatted(queue));
+            return;
+        }
+        Map<Integer, Long> limits = new TreeMap<>();
+        positions.forEach((partition, position) -> {
+            Long end =
+                    partition == QueueKey.WHOLE_TOPIC
+                            ? null
+                            : ends.endFor(queue.topic(), partition, position.frontier());
+            if (end != null) {
+                limits.put(partition, Math.min(end, position.frontier()));
+            }
+        });
+        UUID topicId = ends.topicId(queue.topic());
+        TopicImage topic = topicId == null ? null : clusters.router().image().topic(topicId);
+        if (topic == null) {
+            return;
+        }
+        // After a failure, nothing is known about the target's state.
+        Written before = written.remove(queue);
+        boolean isKnown =
+                before != null
+                        && before.topicId().equals(topic.id())
+                        && listed.containsKey(queue.group());
+        Map<Integer, Object> earlier = before != null && isKnown ? before.positions() : Map.of();
+        Map<Integer, Object> now = new HashMap<>();
+        Map<Integer, Long> offsets = new TreeMap<>();
+        List<QueueStates.Snapshot> snapshots = new ArrayList<>();
+        limits.forEach((partition, frontier) -> {
+            StoredQueues.State state = Objects.requireNonNull(positions.get(partition)).state();
+            byte[] bytes = state == null ? null : Positions.withoutEpochs(state.bytes(), frontier);
+            Object position = bytes == null ? frontier : ByteBuffer.wrap(bytes);
+            now.put(partition, position);
+            if (position.equals(earlier.get(partition))) {
+                return;
+            }
+            if (state == null || bytes == null) {
+                offsets.put(partition, frontier);
+            } else {
+                snapshots.add(new QueueStates.Snapshot(partition, bytes, state.version()));
+            }
+        });
+        if (!isKnown && positions.get(QueueKey.WHOLE_TOPIC) instanceof Position whole) {
+            states.createTopic();
+            states.store(
+                    new QueueKey(queue.group(), topic.id(), QueueKey.WHOLE_TOPIC),
+                    Objects.requireNonNull(whole.state()).bytes());
+        }
+        states.replace(queue.group(), topic, snapshots);
+        if (!isKnown || !offsets.isEmpty()) {
+            shareGroups.reset(
+                    groups.coordinatorOf(queue.group()), queue.group(), queue.topic(), offsets);
+        }
+        written.put(queue, new Written(topic.id(), now));
+    }
+
+    /** Deletes the copies of queues that the source has deleted. Returns whether all are gone. */
+    private boolean removeDeleted(Snapshot source, CopiedEnds ends, QueuePlan plan) {
+        boolean areGone = true;
+        for (String name : markedGroups()) {
+            if (listed.get(name) instanceof Group group && group.isShareGroup()) {
+                areGone &=
+                        !group.hasMembers()
+                                && attempt(
+                                        "deletion of queue " + name,
+                                        "copied",
+                                        () -> removeDeleted(name, group, source, ends, plan));
+            }
+        }
+        return areGone;
+    }
+
+    private void removeDeleted(
+            String name, Group group, Snapshot source, CopiedEnds ends, QueuePlan plan)
+            throws IOException {
+        Set<String> topics = new TreeSet<>();
+        shareGroups.startOffsets(group.coordinator(), name, _ -> true).stream()
+                .map(Commit::topic)
+                .forEach(topics::add);
+        int left = topics.size();
+        for (String topic : topics) {
+            if (source.topics().contains(topic)
+                    && ends.topicId(topic) != null
+                    && !source.queues().containsKey(new Queue(name, topic))) {
+                shareGroups.delete(group.coordinator(), name, topic);
+                if (--left == 0 && !source.settings().containsKey(name)) {
+                    administration.importOnce(plan.changes(name, Map.of()));
+                }
+            }
+        }
+    }
+}

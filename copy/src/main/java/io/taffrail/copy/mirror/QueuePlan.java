@@ -1,0 +1,128 @@
+package io.taffrail.copy.mirror;
+
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
+import io.taffrail.kernel.metadata.MetadataImage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how the settings of the target's queues and its webhooks must change. A group whose
+ * settings have {@link MirrorConfigs#SOURCE} is a copy, which keeps its webhook from starting.
+ * Pure.
+ */
+final class QueuePlan {
+
+    /** Applied before the progress is copied. */
+    final List<MetadataEvent> settings = new ArrayList<>();
+
+    final List<String> problems = new ArrayList<>();
+
+    /** The groups of the target's own webhooks, which stay as they are. */
+    final Set<String> foreign = new HashSet<>();
+
+    private final List<WebhookChanged> webhooks = new ArrayList<>();
+    private final MetadataImage target;
+    private final String sourceClusterId;
+
+    /**
+     * @param wanted the source's settings, by group
+     */
+    QueuePlan(
+            MetadataImage target, String sourceClusterId, Map<String, Map<String, String>> wanted) {
+        this.target = target;
+        this.sourceClusterId = sourceClusterId;
+        target.access().webhooks().keySet().stream()
+                .map(Webhook.Id::group)
+                .filter(group -> !isCopy(group))
+                .forEach(foreign::add);
+        wanted.forEach((group, values) -> {
+            Map<String, String> marked = new TreeMap<>(values);
+            marked.remove(MirrorConfigs.SOURCE);
+            if (Primary.isStandby(target)) {
+                marked.put(MirrorConfigs.SOURCE, sourceClusterId);
+            }
+            if (!foreign.contains(group)) {
+                settings.addAll(changes(group, marked));
+            }
+        });
+    }
+
+    boolean isCopy(String group) {
+        return sourceClusterId.equals(
+                target.configs(ConfigResource.group(group)).get(MirrorConfigs.SOURCE));
+    }
+
+    /** The events after which the group has exactly these settings. */
+    List<MetadataEvent> changes(String group, Map<String, String> wanted) {
+        ConfigResource resource = ConfigResource.group(group);
+        Map<String, String> own = target.configs(resource);
+        return Stream.concat(own.keySet().stream(), wanted.keySet().stream())
+                .distinct()
+                .filter(name -> !Objects.equals(own.get(name), wanted.get(name)))
+                .<MetadataEvent>map(name -> new ConfigChanged(resource, name, wanted.get(name)))
+                .toList();
+    }
+
+    /**
+     * @param isSelected whether this mirror copies the webhook
+     * @param objections why a webhook's secrets must not be copied, or null
+     */
+    void planWebhooks(
+            Map<Webhook.Id, Webhook> source,
+            Predicate<Webhook.Id> isSelected,
+            Function<Webhook, @Nullable String> objections) {
+        Map<Webhook.Id, Webhook> own = target.access().webhooks();
+        Set<Webhook.Id> all = new TreeSet<>(source.keySet());
+        all.addAll(own.keySet());
+        all.removeIf(isSelected.negate());
+        for (Webhook.Id id : all) {
+            Webhook original = source.get(id);
+            boolean isForeign = foreign.contains(id.group());
+            String why =
+                    original == null
+                            ? null
+                            : isForeign
+                                    ? "the target has another of that name. Delete that"
+                                    : objections.apply(original);
+            if (why != null) {
+                problems.add(
+                        "The %s is not copied, because %s, or add --exclude-groups %s."
+                                .formatted(id, why, id.group()));
+            }
+            Webhook wanted = why == null ? original : null;
+            if (!isForeign && !Objects.equals(wanted, own.get(id))) {
+                webhooks.add(new WebhookChanged(id, wanted));
+            }
+        }
+    }
+
+    /**
+     * Applied after the progress is copied, because a webhook without it could skip records.
+     *
+     * @param failed the groups whose progress is not copied
+     */
+    List<MetadataEvent> webhooks(Set<String> failed) {
+        return webhooks.stream()
+                .filter(each ->
+                        each.webhook() == null
+                                || target.access().webhooks().containsKey(each.id())
+                                || !failed.contains(each.id().group()))
+                .map(MetadataEvent.class::cast)
+                .toList();
+    }
+}

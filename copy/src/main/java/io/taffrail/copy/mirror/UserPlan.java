@@ -1,0 +1,183 @@
+package io.taffrail.copy.mirror;
+
+import io.taffrail.copy.Names;
+import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.access.Account;
+import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.Origin;
+import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.access.ScramCredential;
+import io.taffrail.kernel.metadata.MetadataEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.AccountChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how the target's passwords, user groups and API keys must change to match the source's.
+ * Those that are not {@link Marks marked} as copies are never removed. Pure.
+ */
+final class UserPlan {
+
+    /** One command, because a key is valid only together with the password that created it. */
+    final List<MetadataEvent> events = new ArrayList<>();
+
+    /** The marks of everything that is a copy afterwards, and of the copies that are removed. */
+    final List<String> copied = new ArrayList<>();
+
+    final List<String> removed = new ArrayList<>();
+
+    /** The users whose password in the target differs from the source's, and stays. */
+    final Set<String> kept = new TreeSet<>();
+
+    /** The users whose credentials are not copied, by the reason. */
+    private final Map<String, Set<String>> refused = new TreeMap<>();
+
+    private final AccessImage source;
+    private final AccessImage target;
+    private final Trust trust;
+    private final Predicate<String> isCopy;
+    private final Set<String> deleted = new HashSet<>();
+
+    /** The target with the events so far. */
+    private AccessImage result;
+
+    UserPlan(
+            AccessImage source,
+            AccessImage target,
+            Trust trust,
+            Predicate<String> isCopy,
+            long nowMs) {
+        this.source = source;
+        this.target = target;
+        this.trust = trust;
+        this.isCopy = isCopy;
+        this.result = target;
+        union(source.users(), target.users()).forEach(this::planPasswords);
+        union(source.accounts().keySet(), target.accounts().keySet())
+                .forEach(user -> planAccount(user, nowMs));
+        planKeys();
+    }
+
+    List<String> problems() {
+        return refused.entrySet().stream()
+                .map(each ->
+                        "The credentials of %s are not copied, because %s, or add --without-users."
+                                .formatted(Names.listed(each.getValue()), each.getKey()))
+                .toList();
+    }
+
+    private static Set<String> union(Collection<String> some, Collection<String> others) {
+        Set<String> all = new TreeSet<>(some);
+        all.addAll(others);
+        return all;
+    }
+
+    private boolean mayCopy(String user) {
+        String objection = trust.objection(Principal.user(user));
+        if (objection != null) {
+            refused.computeIfAbsent(objection, _ -> new TreeSet<>()).add(user);
+        }
+        return objection == null;
+    }
+
+    /** Returns whether the target's item must follow the source, and notes its mark. */
+    private boolean follows(String mark, boolean isWanted) {
+        boolean isFollowed = isWanted || isCopy.test(mark);
+        if (isFollowed) {
+            (isWanted ? copied : removed).add(mark);
+        }
+        return isFollowed;
+    }
+
+    private void planPasswords(String user) {
+        String mark = "user " + user;
+        Map<String, ScramCredential> own = target.credentials(user);
+        Map<String, ScramCredential> wanted =
+                !source.credentials(user).isEmpty() && mayCopy(user)
+                        ? source.credentials(user)
+                        : Map.of();
+        // As in a restore, the operator is never locked out, and neither is the mirror.
+        if (!own.isEmpty() && !isCopy.test(mark) && trust.isSuperUserOfTarget(user)) {
+            if (!wanted.isEmpty() && !wanted.equals(own)) {
+                kept.add(user);
+            }
+        } else if (follows(mark, !wanted.isEmpty()) && !wanted.equals(own)) {
+            own.keySet().forEach(mechanism -> change(user, mechanism, null));
+            wanted.forEach((mechanism, credential) -> change(user, mechanism, credential));
+            if (wanted.isEmpty()) {
+                deleted.add(user);
+            }
+        }
+    }
+
+    private void change(String user, String mechanism, @Nullable ScramCredential credential) {
+        events.add(new CredentialChanged(user, mechanism, credential));
+        result = result.with(user, mechanism, credential);
+    }
+
+    /** A revocation in either cluster stays in force. */
+    private void planAccount(String user, long nowMs) {
+        if (!follows("account " + user, source.accounts().containsKey(user))) {
+            return;
+        }
+        Account original = source.account(user);
+        Account own = target.account(user);
+        Map<String, Long> signedOut = new HashMap<>(own.signedOut());
+        signedOut.putAll(original.signedOut());
+        signedOut.values().removeIf(expiresMs -> expiresMs < nowMs);
+        var wanted =
+                new Account(
+                        original.groups(),
+                        Math.max(original.deletedMs(), own.deletedMs()),
+                        signedOut);
+        if (!wanted.equals(own)) {
+            events.add(new AccountChanged(user, wanted));
+            result = result.withAccount(user, wanted);
+        }
+    }
+
+    private void planKeys() {
+        for (String id : union(source.apiKeys().keySet(), target.apiKeys().keySet())) {
+            ApiKey own = target.apiKeys().get(id);
+            ApiKey wanted = copyOf(source.apiKeys().get(id));
+            boolean isFollowed =
+                    follows("key " + id, wanted != null)
+                            || (own != null && deleted.contains(own.user()));
+            if (isFollowed && !Objects.equals(unused(wanted), unused(own))) {
+                events.add(new ApiKeyChanged(id, wanted));
+            }
+        }
+    }
+
+    /** Null if the target must not have the key. */
+    private @Nullable ApiKey copyOf(@Nullable ApiKey key) {
+        if (key == null || !mayCopy(key.user())) {
+            return null;
+        }
+        Origin origin = key.origin();
+        if (origin.kind() == Origin.Kind.PASSWORD && kept.contains(key.user())) {
+            origin = Origin.password(result, key.user()).withSession(origin.session());
+        }
+        // The controller checks a key that was created with another, once it has both.
+        return origin.kind() == Origin.Kind.API_KEY || origin.isValid(result, key.user())
+                ? key.with(key.label(), origin)
+                : null;
+    }
+
+    /** Each cluster records the last use by itself. */
+    private static @Nullable ApiKey unused(@Nullable ApiKey key) {
+        return key == null ? null : key.usedAt(0);
+    }
+}
