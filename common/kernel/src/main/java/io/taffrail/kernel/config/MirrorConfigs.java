@@ -93,8 +93,7 @@ public final class MirrorConfigs {
 
     /** Whether the webhook is a copy that starts when its topic is promoted. */
     public static boolean awaitsPromotion(MetadataImage image, Webhook.Id webhook) {
-        return isMirrored(image, webhook.topic())
-                && image.configs(ConfigResource.group(webhook.group())).containsKey(SOURCE);
+        return isCopiedQueue(image, webhook.topic(), webhook.group());
     }
 
     /** Whether that is the topic's id, or one that it had before it was mirrored or restored. */
