@@ -121,7 +121,8 @@ public final class QueueAdministration {
         List<CompletableFuture<?>> waiting = new ArrayList<>();
         for (int i = 0; i < found.size(); i++) {
             WorkQueue.Listed each = found.get(i);
-            var json = summary(each.topic(), each.group(), orProblem(counts.get(i).join()));
+            Map<String, @Nullable Object> json =
+                    summary(each.topic(), each.group(), orProblem(counts.get(i).join()));
             json.put(WAITING, null);
             if (json.get("dead_lettered") instanceof Long written) {
                 waiting.add(
