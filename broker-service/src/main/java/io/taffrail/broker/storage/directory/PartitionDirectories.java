@@ -111,7 +111,7 @@ final class PartitionDirectories {
             if (hasContent(disk, directory.resolve(name))) {
                 isEmpty = false;
             } else {
-                disk.delete(directory.resolve(name));
+                disk.deleteGradually(directory.resolve(name));
             }
         }
         if (isEmpty) {

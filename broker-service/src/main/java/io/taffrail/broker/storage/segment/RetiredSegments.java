@@ -55,12 +55,10 @@ public final class RetiredSegments {
 
     private void delete(Segment segment, boolean isUnused) {
         try {
-            try {
+            if (isUnused) {
+                segment.closeAndDelete();
+            } else {
                 segment.deleteRenamed();
-            } finally {
-                if (isUnused) {
-                    segment.close();
-                }
             }
         } catch (IOException e) {
             if (!disk.isClosed()) {

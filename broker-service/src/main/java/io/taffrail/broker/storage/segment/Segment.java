@@ -45,6 +45,8 @@ public final class Segment {
     private long firstTimestamp = -1;
     private boolean isFirstTimestampKnown;
     private long usedSinceMs = -1;
+    private long writtenBytes = -1;
+    private long writtenMs;
     private long bytesSinceIndexEntry;
 
     /**
@@ -295,6 +297,15 @@ public final class Segment {
         return file.lastModifiedMs();
     }
 
+    /** Like {@link #lastModifiedMs}, but it asks the disk only if the size has changed. */
+    public long writtenMs() throws IOException {
+        if (writtenBytes != sizeBytes) {
+            writtenMs = lastModifiedMs();
+            writtenBytes = sizeBytes;
+        }
+        return writtenMs;
+    }
+
     /** The time passed to the first call. Called at each check whether to roll. */
     public long usedSinceMs(long nowMs) {
         usedSinceMs = usedSinceMs < 0 ? nowMs : usedSinceMs;
@@ -456,6 +467,7 @@ public final class Segment {
         firstTimestamp = -1;
         isFirstTimestampKnown = false;
         usedSinceMs = -1;
+        writtenBytes = -1;
     }
 
     /** Whether the segment was never written to, so that there is nothing to check. */
@@ -506,6 +518,17 @@ public final class Segment {
         // Delete the log file last, because it marks the suffix as taken.
         for (SegmentFile each : files().reversed()) {
             each.delete();
+        }
+    }
+
+    /** It closes first, because a late reader would take a file that shrinks for a damaged one. */
+    void closeAndDelete() throws IOException {
+        try {
+            close();
+        } finally {
+            for (SegmentFile each : files().reversed()) {
+                each.deleteGradually();
+            }
         }
     }
 

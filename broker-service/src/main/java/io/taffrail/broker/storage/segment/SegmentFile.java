@@ -401,6 +401,17 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
         }
     }
 
+    /** For a file that nobody reads any more. It takes long, so it does not hold the lock. */
+    void deleteGradually() throws IOException {
+        synchronized (this) {
+            if (isDeleted) {
+                return;
+            }
+            isDeleted = true;
+        }
+        disk.deleteGradually(path());
+    }
+
     @Override
     public synchronized void close() throws IOException {
         isClosed = true;

@@ -31,6 +31,35 @@ public interface Disk {
     /** Removes a file or an empty directory; does nothing when it is missing. */
     void delete(Path path) throws IOException;
 
+    /**
+     * The bytes that deleting the name would free; 0 for a file with other names, or if unknown.
+     */
+    default long exclusiveBytes(Path file) {
+        return 0;
+    }
+
+    /**
+     * Deletes a file that nobody reads any more, and frees its space in steps. A file system that
+     * discards freed blocks would otherwise delay all other writes until it has discarded them all.
+     */
+    default void deleteGradually(Path file) throws IOException {
+        long stepBytes = 4 << 20;
+        long bytes = exclusiveBytes(file);
+        if (bytes <= stepBytes) {
+            delete(file);
+            return;
+        }
+        try (AppendFile opened = open(file)) {
+            delete(file);
+            for (long left = bytes - stepBytes; left > 0; left -= stepBytes) {
+                opened.truncate(left);
+            }
+        } catch (IOException e) {
+            // Opening or truncating can need descriptors or space that a plain deletion does not.
+            delete(file);
+        }
+    }
+
     /** Renames a file or directory, atomically replacing any file of that name. */
     void rename(Path from, Path to) throws IOException;
 

@@ -58,6 +58,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public long exclusiveBytes(Path file) {
+        return disk.exclusiveBytes(file);
+    }
+
+    @Override
     public void releasePreallocated(Path file) {
         disk.releasePreallocated(file);
     }

@@ -5,10 +5,12 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 
 /** The operating system's file system. */
 final class RealDisk implements Disk {
@@ -54,6 +56,22 @@ final class RealDisk implements Disk {
     @Override
     public void delete(Path path) throws IOException {
         Files.deleteIfExists(path);
+    }
+
+    @Override
+    public long exclusiveBytes(Path file) {
+        try {
+            Map<String, Object> facts =
+                    Files.readAttributes(
+                            file, "unix:nlink,size,isRegularFile", LinkOption.NOFOLLOW_LINKS);
+            return Boolean.TRUE.equals(facts.get("isRegularFile"))
+                            && Integer.valueOf(1).equals(facts.get("nlink"))
+                            && facts.get("size") instanceof Long size
+                    ? size
+                    : 0;
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return 0;
+        }
     }
 
     @Override
