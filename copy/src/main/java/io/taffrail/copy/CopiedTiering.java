@@ -43,9 +43,10 @@ public final class CopiedTiering {
      * @param inherited the value that the copy has for a setting without an override
      */
     public static void adapt(Map<String, String> settings, UnaryOperator<String> inherited) {
-        // These are decisions about the source's own bucket.
+        // These are decisions about the source's own bucket and replicas.
         settings.remove(TierConfigs.COPY_DISABLE);
         settings.remove(TierConfigs.DELETE_ON_DISABLE);
+        settings.remove(TierConfigs.NEVER_COMPACTED);
         settings.put(TierConfigs.ENABLE, "true");
         UnaryOperator<String> values =
                 name -> settings.getOrDefault(name, inherited.apply(name)).strip();

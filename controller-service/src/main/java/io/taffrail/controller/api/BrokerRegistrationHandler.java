@@ -8,7 +8,9 @@ import io.taffrail.controller.decide.FeatureRules;
 import io.taffrail.controller.decide.RebalanceRules;
 import io.taffrail.controller.liveness.NodeWatch;
 import io.taffrail.kernel.config.ClusterSettings;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -17,6 +19,7 @@ import io.taffrail.protocol.wire.DeclaredSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationResponseData;
@@ -69,9 +72,7 @@ final class BrokerRegistrationHandler implements ApiHandler {
                         request.rack(),
                         request.logDirs().stream().map(KafkaUuids::kernel).toList(),
                         levels(request),
-                        ClusterSettings.areSupported(proposer.image())
-                                ? DeclaredSettings.read(request)
-                                : Map.of());
+                        declared(request, proposer.image()));
         Optional<CommandReply> immediate =
                 proposer.isLeader()
                         ? BrokerRules.repeated(proposer.image(), command)
@@ -110,5 +111,17 @@ final class BrokerRegistrationHandler implements ApiHandler {
             response.setBrokerEpoch(admitted.epoch());
         }
         return response;
+    }
+
+    private static Map<String, String> declared(
+            BrokerRegistrationRequestData request, MetadataImage image) {
+        if (!ClusterSettings.areSupported(image)) {
+            return Map.of();
+        }
+        var declared = new TreeMap<>(DeclaredSettings.read(request));
+        if (image.featureLevel(RulesLevels.FEATURE) < RulesLevels.TIER_RULES) {
+            declared.remove(TierConfigs.URL);
+        }
+        return declared;
     }
 }

@@ -68,6 +68,7 @@ final class ConfigRules {
                 return Decision.unchanged(new Rejected(rejection.get()));
             }
         }
+        TierSettingsRules.resetFlags(image, command, after);
         Optional<Rejection> error =
                 Optional.of(command.resource())
                         .filter(resource -> resource.type() == ConfigResource.Type.TOPIC)

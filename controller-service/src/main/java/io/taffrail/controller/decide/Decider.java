@@ -61,6 +61,7 @@ public final class Decider {
             MetadataImage image, long index, StampedCommand stamped) {
         var decision = decided(image, index, stamped);
         decision = ClusterSettingsRules.completing(image, index, stamped.command(), decision);
+        decision = CompactionHistory.completing(image, index, decision);
         decision = LongestLogRules.completing(image, index, decision);
         decision = ReassignmentRules.withCompletions(image, index, decision);
         decision = DrainRules.completing(image, index, decision);

@@ -202,8 +202,9 @@ public final class FeatureRules {
     }
 
     private static short levelNeeded(ControllerCommand command) {
-        if (NewerSettingsRules.needsLevel(command)) {
-            return RulesLevels.KAFKA_4_4_SETTINGS;
+        short ofSettings = NewerSettingsRules.levelNeeded(command);
+        if (ofSettings > 0) {
+            return ofSettings;
         }
         if (BackupRules.setsAny(command, MirrorConfigs.NAMES)) {
             return RulesLevels.MIRRORS;

@@ -6,50 +6,65 @@ import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Keeps the settings of {@link RulesLevels#KAFKA_4_4_SETTINGS} out of a cluster below that level,
- * where an older controller would reject a command that a newer one accepts.
+ * Keeps settings out of a cluster below the level that introduced them, where an older controller
+ * would reject a command that a newer one accepts.
  */
 final class NewerSettingsRules {
 
-    private static final Set<String> NAMES =
-            Set.of(
+    private static final Map<String, Short> LEVELS =
+            Map.of(
                     TopicConfigs.MAX_DECOMPRESSED_MESSAGE_BYTES,
+                    RulesLevels.KAFKA_4_4_SETTINGS,
                     "remote.copy.lag.ms",
+                    RulesLevels.KAFKA_4_4_SETTINGS,
                     "remote.copy.lag.bytes",
+                    RulesLevels.KAFKA_4_4_SETTINGS,
                     "log.remote.copy.lag.ms",
-                    "log.remote.copy.lag.bytes");
+                    RulesLevels.KAFKA_4_4_SETTINGS,
+                    "log.remote.copy.lag.bytes",
+                    RulesLevels.KAFKA_4_4_SETTINGS,
+                    TierConfigs.NEVER_COMPACTED,
+                    RulesLevels.TIER_RULES,
+                    TierConfigs.COPY_BYTES_PER_SECOND,
+                    RulesLevels.TIER_RULES,
+                    TierConfigs.FETCH_BYTES_PER_SECOND,
+                    RulesLevels.TIER_RULES);
 
     private NewerSettingsRules() {}
 
-    static boolean needsLevel(ControllerCommand command) {
-        return switch (command) {
-            case CreateTopic create -> create.configs().keySet().stream().anyMatch(NAMES::contains);
-            case AlterConfigs alter ->
-                    isValidated(alter.resource())
-                            && alter.edits().stream()
-                                    .anyMatch(edit ->
-                                            edit.operation() != ConfigEdit.Operation.DELETE
-                                                    && NAMES.contains(edit.key()));
-            default -> false;
-        };
+    /** The level that the command's settings need, or 0. */
+    static short levelNeeded(ControllerCommand command) {
+        Stream<String> names =
+                switch (command) {
+                    case CreateTopic create -> create.configs().keySet().stream();
+                    case AlterConfigs alter when isValidated(alter.resource()) ->
+                            alter.edits().stream()
+                                    .filter(edit -> edit.operation() != ConfigEdit.Operation.DELETE)
+                                    .map(ConfigEdit::key);
+                    default -> Stream.empty();
+                };
+        return (short) names.mapToInt(NewerSettingsRules::levelOf).max().orElse(0);
+    }
+
+    private static short levelOf(String name) {
+        return LEVELS.getOrDefault(name, (short) 0);
     }
 
     static Optional<Rejected> downgradeRejection(MetadataImage image, UpdateFeature update) {
-        if (update.level() >= RulesLevels.KAFKA_4_4_SETTINGS) {
-            return Optional.empty();
-        }
         for (ConfigResource resource : image.configuredResources()) {
             for (String name : image.configs(resource).keySet()) {
-                if (isValidated(resource) && NAMES.contains(name)) {
+                if (isValidated(resource) && update.level() < levelOf(name)) {
                     return Optional.of(
                             Rejected.because(
                                     ErrorCode.INVALID_UPDATE_VERSION,
@@ -57,7 +72,7 @@ final class NewerSettingsRules {
                                     name,
                                     resource,
                                     RulesLevels.FEATURE,
-                                    RulesLevels.KAFKA_4_4_SETTINGS));
+                                    levelOf(name)));
                 }
             }
         }

@@ -17,11 +17,14 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.metadata.TierImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the settings of tiered storage. */
@@ -117,11 +120,37 @@ final class TierSettingsRules {
         }
         return aboveTotal(after, values, TierConfigs.LOCAL_RETENTION_MS, TopicConfigs.RETENTION_MS)
                 .or(() ->
+                        wasTiered
+                                ? Optional.empty()
+                                : CompactionHistory.tieringRejection(image, topic, after))
+                .or(() ->
                         aboveTotal(
                                 after,
                                 values,
                                 TierConfigs.LOCAL_RETENTION_BYTES,
                                 TopicConfigs.RETENTION_BYTES));
+    }
+
+    /**
+     * Removes the flags of an earlier time of tiering, unless the command that enables it sets
+     * them.
+     */
+    static void resetFlags(MetadataImage image, AlterConfigs command, Map<String, String> after) {
+        if (command.resource().type() == ConfigResource.Type.TOPIC
+                && image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.TIER_RULES
+                && !TierConfigs.isTiered(image, command.resource().name())
+                && TierConfigs.isSet(after, TierConfigs.ENABLE)
+                && wasTieredBefore(image, command.resource().name())) {
+            Stream.of(TierConfigs.COPY_DISABLE, TierConfigs.DELETE_ON_DISABLE)
+                    .filter(flag ->
+                            command.edits().stream().noneMatch(edit -> edit.key().equals(flag)))
+                    .forEach(after::remove);
+        }
+    }
+
+    private static boolean wasTieredBefore(MetadataImage image, String name) {
+        return image.topic(name) instanceof TopicImage topic
+                && !image.tier(topic.id(), 0).equals(TierImage.NONE);
     }
 
     private static Optional<Rejection> aboveTotal(

@@ -184,6 +184,89 @@ class TierRulesTest {
     }
 
     @Test
+    void enablingAgainResumesUploadsAndDisablingNeedsANewConfirmation() {
+        enable();
+        given.when(alter("remote.log.copy.disable=true"));
+        given.when(alter("remote.storage.enable=false", "remote.log.delete.on.disable=true"));
+
+        enable();
+
+        assertThat(given.image.configs(TOPIC)).containsOnlyKeys(TierConfigs.ENABLE);
+    }
+
+    @Test
+    void flagsThatWereSetForTheFirstEnablingOrWithALaterOneStay() {
+        given.when(alter("remote.log.delete.on.disable=true"));
+        enable();
+        assertThat(given.when(alter("remote.storage.enable=false"))).isEqualTo(new Accepted());
+
+        given.when(alter("remote.storage.enable=true", "remote.log.copy.disable=true"));
+
+        assertThat(given.image.configs(TOPIC))
+                .containsOnlyKeys(TierConfigs.ENABLE, TierConfigs.COPY_DISABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TOPIC, t, cleanup.policy",
+        "BROKER, '', log.cleanup.policy",
+        "BROKER, 2, log.cleanup.policy"
+    })
+    void aTopicThatWasCompactedIsNeverTiered(ConfigResource.Type type, String name, String key) {
+        var resource = new ConfigResource(type, name);
+        given.when(
+                new AlterConfigs(
+                        resource,
+                        List.of(new ConfigEdit(key, ConfigEdit.Operation.SET, "compact")),
+                        false));
+        assertThat(rejection(alter("remote.storage.enable=true", "cleanup.policy=delete")))
+                .contains("has been compacted");
+
+        given.when(new AlterConfigs(resource, List.of(), true));
+        assertThat(
+                        rejection(
+                                alter(
+                                        "remote.storage.enable=true",
+                                        "remote.log.never.compacted=true")))
+                .contains("has been compacted");
+
+        given.when(new DeleteTopic(topicId));
+        assertThat(given.image.configuredResources())
+                .noneMatch(each -> each.name().contains(topicId.toString()));
+        given.topic("t", List.of(List.of(1, 2)));
+        enable();
+    }
+
+    @Test
+    void aReplicatedTopicFromLevel8NeedsAConfirmation() {
+        given.when(level(8));
+        given.topic("single", List.of(List.of(1)));
+        assertThat(given.rejection(alter("remote.log.never.compacted=true")))
+                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+        given.when(level(9));
+
+        assertThat(rejection(alter("remote.storage.enable=true")))
+                .contains("remote.log.never.compacted=true");
+        var enabling = new ConfigEdit(TierConfigs.ENABLE, ConfigEdit.Operation.SET, "true");
+        assertThat(
+                        given.when(
+                                new AlterConfigs(
+                                        ConfigResource.topic("single"), List.of(enabling), false)))
+                .isEqualTo(new Accepted());
+        assertThat(
+                        given.when(
+                                alter(
+                                        "remote.storage.enable=true",
+                                        "remote.log.never.compacted=true")))
+                .isEqualTo(new Accepted());
+
+        given.when(alter("remote.log.never.compacted"));
+        assertThat(given.when(level(8))).isEqualTo(new Accepted());
+        assertThat(given.image.configuredResources())
+                .noneMatch(each -> each.name().startsWith("topic/"));
+    }
+
+    @Test
     void everyRunningBrokerNeedsAStoreButOneWithoutDoesNotFreezeTheSettings() {
         enable();
         given.broker(3, null);

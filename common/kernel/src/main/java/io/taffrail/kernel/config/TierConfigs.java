@@ -8,9 +8,11 @@ import static io.taffrail.kernel.config.ConfigType.LONG;
 
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The settings of tiered storage, with Kafka's names (KIP-405, KIP-950, KIP-1241). */
 public final class TierConfigs {
@@ -21,6 +23,7 @@ public final class TierConfigs {
     public static final String LOCAL_RETENTION_MS = "local.retention.ms";
     public static final String COPY_LAG_MS = "remote.copy.lag.ms";
     public static final String COPY_LAG_BYTES = "remote.copy.lag.bytes";
+    public static final String NEVER_COMPACTED = "remote.log.never.compacted";
 
     /** The topic settings. */
     public static final Set<String> NAMES =
@@ -31,11 +34,19 @@ public final class TierConfigs {
                     LOCAL_RETENTION_BYTES,
                     LOCAL_RETENTION_MS,
                     COPY_LAG_MS,
-                    COPY_LAG_BYTES);
+                    COPY_LAG_BYTES,
+                    NEVER_COMPACTED);
 
     public static final String TASK_INTERVAL_MS = "remote.log.manager.task.interval.ms";
+    public static final String COPY_BYTES_PER_SECOND =
+            "remote.log.manager.copy.max.bytes.per.second";
+    public static final String FETCH_BYTES_PER_SECOND =
+            "remote.log.manager.fetch.max.bytes.per.second";
 
-    /** The process setting that names the object store. */
+    /**
+     * The process setting that names the object store. A broker declares the store's address under
+     * it.
+     */
     public static final String URL = "taffrail.storage.url";
 
     /** A broker that has a {@link #URL} declares this when it registers. */
@@ -60,16 +71,39 @@ public final class TierConfigs {
         return isSet(image.configs(ClusterSettings.declaredBy(brokerId)), DECLARED);
     }
 
+    /** The address that each registered broker has declared for its store. The map is a copy. */
+    public static Map<Integer, String> stores(MetadataImage image) {
+        var stores = new TreeMap<Integer, String>();
+        for (NodeImage node : image.nodes()) {
+            stores.compute(
+                    node.id(), (id, _) -> image.configs(ClusterSettings.declaredBy(id)).get(URL));
+        }
+        return stores;
+    }
+
     static void addToBroker(ConfigCatalogue.Builder catalogue) {
-        catalogue.with(
-                new ConfigKey(
-                        TASK_INTERVAL_MS,
+        catalogue
+                .with(
+                        new ConfigKey(
+                                TASK_INTERVAL_MS,
+                                LONG,
+                                "30000",
+                                between(1, Integer.MAX_VALUE),
+                                "How often a broker checks the object store and deletes unused objects, in milliseconds.",
+                                List.of(),
+                                ConfigUse.AT_START))
+                .with(
+                        COPY_BYTES_PER_SECOND,
                         LONG,
-                        "30000",
-                        between(1, Integer.MAX_VALUE),
-                        "How often a broker checks the object store and deletes unused objects, in milliseconds.",
-                        List.of(),
-                        ConfigUse.AT_START));
+                        Long.MAX_VALUE,
+                        atLeast(1),
+                        "The maximum bytes of records per second that a broker uploads to the object store.")
+                .with(
+                        FETCH_BYTES_PER_SECOND,
+                        LONG,
+                        Long.MAX_VALUE,
+                        atLeast(1),
+                        "The maximum bytes of records per second that a broker downloads from the object store.");
     }
 
     static void addToTopic(ConfigCatalogue.Builder catalogue) {
@@ -93,6 +127,12 @@ public final class TierConfigs {
                         any(),
                         "Must be true to disable remote.storage.enable, which deletes the uploaded records.")
                 .with(
+                        NEVER_COMPACTED,
+                        BOOLEAN,
+                        false,
+                        any(),
+                        "Confirms that a replicated topic was never compacted. Enabling remote.storage.enable asks for it if the topic is older than that record in the metadata.")
+                .with(
                         LOCAL_RETENTION_BYTES,
                         LONG,
                         LIKE_TOTAL,
@@ -104,7 +144,7 @@ public final class TierConfigs {
                         LONG,
                         LIKE_TOTAL,
                         atLeast(LIKE_TOTAL),
-                        "The age at which uploaded segments are removed from local disks, in milliseconds; -1 for no limit, -2 uses retention.ms.",
+                        "How long after their last write uploaded segments are removed from local disks, in milliseconds; -1 for no limit, -2 uses retention.ms.",
                         "log.local.retention.ms")
                 .with(
                         COPY_LAG_MS,

@@ -103,6 +103,12 @@ public record RulesLevels(short min, short max) {
     /** From this level on, topics can keep their records in object storage. */
     public static final short TIERED_STORAGE = 8;
 
+    /**
+     * From this level on, the metadata records each broker's store and the topics that were
+     * compacted, transfers have rate limits, and brokers estimate the times of uploaded records.
+     */
+    public static final short TIER_RULES = 9;
+
     /** From this level on, controllers with a node secret require it of each other. */
     public static final short QUORUM_SECRET = 9;
 

@@ -39,6 +39,7 @@ public final class DeclaredSettings {
         var declared = new TreeMap<>(ClusterSettings.declaredIn(given));
         declared.compute(Protections.SETTING, (name, _) -> given.get(name));
         declared.compute(TierConfigs.DECLARED, (name, _) -> given.get(name));
+        declared.compute(TierConfigs.URL, (name, _) -> given.get(name));
         return declared;
     }
 }
