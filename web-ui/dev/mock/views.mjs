@@ -336,7 +336,7 @@ const problems = (at) => [
           sinceMs: at - 95_000,
           effect:
             "1204 writes to orders, payments, clicks.raw.v1 and 4 more topics were rejected. Reads are not affected.",
-          advice: "Free some space, or reduce retention. Writes resume automatically.",
+          advice: "Free some space. Writes resume automatically.",
           page: "broker",
           name: "5",
         },

@@ -23,7 +23,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} rejects producers: the disk of {{ $labels.directory }} is full"
-          description: "Run taffrail cluster health for the largest topics, then delete one or reduce its retention (docs/guides/recovery.md)."
+          description: "Run taffrail cluster health for the largest topics, then free some space (docs/guides/recovery.md)."
 
       - alert: TaffrailDiskAlmostFull
         expr: taffrail_disk_free_bytes / taffrail_disk_total_bytes < 0.1
@@ -32,7 +32,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: {{ $value | humanizePercentage }} of the disk of {{ $labels.directory }} is free"
           description: >-
-            Producers are rejected shortly before the disk is full. Reduce retention.ms or retention.bytes, move partitions, or add disk space.
+            Producers are rejected shortly before the disk is full. Add disk space, move partitions, or keep less on disk (docs/guides/recovery.md).
             Largest topics:{{ range printf "sort_desc(topk(3, sum by (topic) (taffrail_log_size_bytes{cluster='%s', instance='%s'})))" $labels.cluster $labels.instance | query }} {{ .Labels.topic }}{{ end }}
 
       # On a disk that is mostly free, a burst or a new cluster's first writes would predict the same.
@@ -42,7 +42,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: the disk of {{ $labels.directory }} will be full within four hours"
-          description: "Based on the growth in the last hour. Reduce retention.ms or retention.bytes, move partitions, or add disk space."
+          description: "Based on the growth in the last hour. Add disk space, move partitions, or keep less on disk (docs/guides/recovery.md)."
 
       - alert: TaffrailReplicaLag
         expr: max by (cluster, namespace, release, instance, topic) (taffrail_replica_lag_seconds) > 30

@@ -200,7 +200,7 @@ tests:
           - exp_labels: {severity: warning, instance: "broker-1:8080", directory: /a}
             exp_annotations:
               summary: "broker-1:8080: 5% of the disk of /a is free"
-              description: "Producers are rejected shortly before the disk is full. Reduce retention.ms or retention.bytes, move partitions, or add disk space. Largest topics: logs audit"
+              description: "Producers are rejected shortly before the disk is full. Add disk space, move partitions, or keep less on disk (docs/guides/recovery.md). Largest topics: logs audit"
 
   - name: stray logs are reported when they stay
     interval: 1m

@@ -285,7 +285,7 @@ public final class BrokerNode implements AutoCloseable {
             }
             link.declare(config.properties());
             if (tiers.hasStore()) {
-                link.declareStore();
+                link.declareStore(tiers.storeAddress());
             }
             link.register(opened.directoryIds());
         } catch (IOException e) {
@@ -345,7 +345,9 @@ public final class BrokerNode implements AutoCloseable {
                                 new ChangeTiersRequest(nodeId(), changes),
                                 TIER_CHANGE_TIMEOUT_MS,
                                 ChangeTiersResponse.class),
-                () -> settings.tierIntervalMs());
+                () -> settings.tierIntervalMs(),
+                () -> settings.uploadBytesPerSecond(),
+                () -> settings.downloadBytesPerSecond());
     }
 
     private PartitionPorts ports(

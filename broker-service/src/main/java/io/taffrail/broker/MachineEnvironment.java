@@ -105,7 +105,8 @@ public record MachineEnvironment(
     public @Nullable Bucket newBucket() {
         return store == null
                 ? null
-                : new StoreBucket(store.folderUrl(), store::open, StoreBucket.DEADLINE_MS);
+                : new StoreBucket(
+                        store.folderUrl(), store.address(), store::open, StoreBucket.DEADLINE_MS);
     }
 
     @Override

@@ -60,19 +60,25 @@ final class PeriodicTasks {
      * @param retentionCheckMs {@code log.retention.check.interval.ms}
      * @param producerExpirationMs {@code producer.id.expiration.ms}
      * @param tierIntervalMs {@code remote.log.manager.task.interval.ms}
+     * @param uploadBytesPerSecond {@code remote.log.manager.copy.max.bytes.per.second}
+     * @param downloadBytesPerSecond {@code remote.log.manager.fetch.max.bytes.per.second}
      */
     record Settings(
             long replicaLagMaxMs,
             long retentionCheckMs,
             long producerExpirationMs,
-            long tierIntervalMs) {
+            long tierIntervalMs,
+            long uploadBytesPerSecond,
+            long downloadBytesPerSecond) {
 
         static Settings of(EffectiveConfigs configs) {
             return new Settings(
                     configs.brokerLong(BrokerConfigs.REPLICA_LAG_TIME_MAX_MS),
                     configs.brokerLong(BrokerConfigs.LOG_RETENTION_CHECK_INTERVAL_MS),
                     configs.brokerLong(BrokerConfigs.PRODUCER_ID_EXPIRATION_MS),
-                    configs.brokerLong(TierConfigs.TASK_INTERVAL_MS));
+                    configs.brokerLong(TierConfigs.TASK_INTERVAL_MS),
+                    configs.brokerLong(TierConfigs.COPY_BYTES_PER_SECOND),
+                    configs.brokerLong(TierConfigs.FETCH_BYTES_PER_SECOND));
         }
     }
 

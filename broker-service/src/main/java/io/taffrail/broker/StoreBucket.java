@@ -36,6 +36,7 @@ final class StoreBucket implements Bucket {
     private static final long IDLE_THREAD_MS = 10_000;
 
     private final String url;
+    private final String address;
     private final Supplier<RandomAccessStore> opener;
     private final long deadlineMs;
     private final ThreadPoolExecutor downloads = threads("download", DOWNLOADS_MAX);
@@ -55,8 +56,9 @@ final class StoreBucket implements Bucket {
     /**
      * @param opener may block and fail; the first call runs it
      */
-    StoreBucket(String url, Supplier<RandomAccessStore> opener, long deadlineMs) {
+    StoreBucket(String url, String address, Supplier<RandomAccessStore> opener, long deadlineMs) {
         this.url = url;
+        this.address = address;
         this.opener = opener;
         this.deadlineMs = deadlineMs;
         deadlines.setRemoveOnCancelPolicy(true);
@@ -186,6 +188,11 @@ final class StoreBucket implements Bucket {
     @Override
     public String url() {
         return url;
+    }
+
+    @Override
+    public String address() {
+        return address;
     }
 
     /** Does not wait for the store. Calls in progress still end by their deadline. */

@@ -55,7 +55,9 @@ class StoreBucketTest {
 
     @Test
     void hungDownloadsAreBoundedAndDelayNoUpload() {
-        bucket = new StoreBucket("url/", () -> hangingAt(key -> key.endsWith("old")), NEVER_MS);
+        bucket =
+                new StoreBucket(
+                        "url/", "url/", () -> hangingAt(key -> key.endsWith("old")), NEVER_MS);
         var downloads = new ArrayList<CompletableFuture<?>>();
         for (int i = 0; i < 3 * StoreBucket.DOWNLOADS_MAX; i++) {
             downloads.add(bucket.get("c/topics/old", 0, 1));
@@ -70,7 +72,9 @@ class StoreBucketTest {
 
     @Test
     void marksAreRenewedWhileEverythingElseHangs() {
-        bucket = new StoreBucket("url/", () -> hangingAt(key -> key.contains("topics")), NEVER_MS);
+        bucket =
+                new StoreBucket(
+                        "url/", "url/", () -> hangingAt(key -> key.contains("topics")), NEVER_MS);
         for (int i = 0; i < 100; i++) {
             var _ =
                     List.of(
@@ -86,7 +90,7 @@ class StoreBucketTest {
 
     @Test
     void runningAndWaitingCallsFailAtTheirDeadline() {
-        bucket = new StoreBucket("url/", () -> hangingAt(_ -> true), 20);
+        bucket = new StoreBucket("url/", "url/", () -> hangingAt(_ -> true), 20);
         var calls = new ArrayList<CompletableFuture<?>>();
         for (int i = 0; i < 2 * StoreBucket.DOWNLOADS_MAX; i++) {
             calls.add(bucket.get("c/topics/a", 0, 1));
@@ -102,6 +106,7 @@ class StoreBucketTest {
         var isAvailable = new AtomicBoolean();
         bucket =
                 new StoreBucket(
+                        "url/",
                         "url/",
                         () -> {
                             attempts.incrementAndGet();
@@ -126,7 +131,7 @@ class StoreBucketTest {
 
     @Test
     void aCallAfterCloseFails() {
-        bucket = new StoreBucket("url/", () -> new DirectoryStore(directory), NEVER_MS);
+        bucket = new StoreBucket("url/", "url/", () -> new DirectoryStore(directory), NEVER_MS);
         bucket.close();
 
         assertThatThrownBy(() -> bucket.delete("c/a").join()).hasMessageContaining("shutting down");

@@ -2,7 +2,7 @@ package io.taffrail.broker.api;
 
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.ReadableLog;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.GapBatch;
 import java.io.IOException;
@@ -24,7 +24,7 @@ final class ClosingMarker {
      */
     static @Nullable ByteBuffer of(ReadableLog log, LogSlice slice, long upToOffset)
             throws IOException {
-        AppendFile file = slice.file();
+        ReadableFile file = slice.file();
         if (file == null) {
             return null;
         }

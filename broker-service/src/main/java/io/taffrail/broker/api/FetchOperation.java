@@ -7,6 +7,8 @@ import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.broker.tier.DownloadPlan;
+import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
@@ -166,6 +168,7 @@ final class FetchOperation {
         // file.
         int remoteBytesLeft = exchange.isShortOfMemory() ? 0 : REMOTE_BYTES_MAX;
         long availableBytes = 0;
+        DownloadPlan downloads = null;
         for (Position position : positions) {
             Partition found = find(position.key);
             boolean isAllowed = isAllowed(access, position.key, found);
@@ -180,29 +183,29 @@ final class FetchOperation {
                 position.watch(partition, reader.isReplica());
             }
             FetchPartition requested = position.requested;
-            boolean isRemote = isRemote(partition, requested);
+            TieredLog tiered = tieredLog(partition);
+            boolean isRemote = isRemote(tiered, requested);
+            boolean hasRoom = !isQuotaExceeded && !(isRemote && remoteBytesLeft <= 0);
             PartitionData data =
-                    isRemote && remoteBytesLeft <= 0
-                            ? PartitionRead.empty(requested)
-                            : partitionRead.read(
-                                    requested,
-                                    partition,
-                                    partition != null
-                                            ? Errors.NONE
-                                            : isAllowed
-                                                    ? missing(position.key)
-                                                    : Errors.TOPIC_AUTHORIZATION_FAILED,
-                                    isQuotaExceeded
-                                            ? 0
-                                            : Math.max(
-                                                    0,
-                                                    Math.min(
-                                                            bytesLeft,
-                                                            requested.partitionMaxBytes())),
-                                    minOneBatch,
-                                    reader,
-                                    (matched, view) ->
-                                            reportFollowerProgress(position, matched, view));
+                    partitionRead.read(
+                            requested,
+                            partition,
+                            partition != null
+                                    ? Errors.NONE
+                                    : isAllowed
+                                            ? missing(position.key)
+                                            : Errors.TOPIC_AUTHORIZATION_FAILED,
+                            hasRoom
+                                    ? Math.max(
+                                            0, Math.min(bytesLeft, requested.partitionMaxBytes()))
+                                    : 0,
+                            minOneBatch,
+                            reader,
+                            (matched, view) -> reportFollowerProgress(position, matched, view));
+            if (tiered != null && partitionRead.hasReachedLog()) {
+                downloads = downloads == null ? new DownloadPlan() : downloads;
+                downloads.add(tiered, requested.fetchOffset());
+            }
             int bytes = data.records().sizeInBytes();
             remoteBytesLeft -= isRemote ? bytes : 0;
             bytesLeft = bytes > 0 && --partitionsLeft == 0 ? 0 : bytesLeft - bytes;
@@ -228,10 +231,19 @@ final class FetchOperation {
             outcome.data.put(position, data);
             // A partition may still have data if its log is being opened or the response had no
             // room for it.
-            boolean isKnown = partition != null && data.highWatermark() >= 0 && minOneBatch;
+            boolean isKnown =
+                    partition != null
+                            && data.highWatermark() >= 0
+                            && minOneBatch
+                            && !partitionRead.isPending();
             if (isKnown && !hasUpdate(position, data)) {
                 session.markIdle(position);
             }
+        }
+        if (downloads != null && request.maxWaitMs() < 0) {
+            downloads.readAhead();
+        } else if (downloads != null) {
+            downloads.start();
         }
         outcome.mustRespond |= availableBytes >= request.minBytes();
         return outcome;
@@ -245,12 +257,18 @@ final class FetchOperation {
         return position.hasUpdate(data) || lacksLogStartOffset(position, data);
     }
 
-    private boolean isRemote(@Nullable Partition partition, FetchPartition requested) {
+    /** Null unless this reader can get uploaded records from the partition. */
+    private @Nullable TieredLog tieredLog(@Nullable Partition partition) {
         PartitionView view = partition == null || reader.isReplica() ? null : partition.view();
-        return view != null
-                && view.isLeader()
-                && requested.fetchOffset() < view.log().logStartOffset()
-                && requested.fetchOffset() >= view.startOffset();
+        return view != null && view.isLeader() && view.records() instanceof TieredLog tiered
+                ? tiered
+                : null;
+    }
+
+    private static boolean isRemote(@Nullable TieredLog log, FetchPartition requested) {
+        return log != null
+                && requested.fetchOffset() < log.local().logStartOffset()
+                && requested.fetchOffset() >= log.logStartOffset();
     }
 
     private boolean lacksLogStartOffset(Position position, PartitionData data) {
@@ -339,9 +357,14 @@ final class FetchOperation {
         }
         Outcome outcome;
         synchronized (session) {
-            Outcome grownOutcome = read(session.takeGrown());
-            if (!grownOutcome.mustRespond && grownOutcome.bytes == 0) {
-                return;
+            List<Position> grown = session.takeGrown();
+            // Downloads are planned for all partitions together.
+            if (grown.stream()
+                    .noneMatch(each -> isRemote(tieredLog(find(each.key)), each.requested))) {
+                Outcome grownOutcome = read(grown);
+                if (!grownOutcome.mustRespond && grownOutcome.bytes == 0) {
+                    return;
+                }
             }
             // Together with the other partitions, there may be enough data.
             outcome = read(session.toCheck());

@@ -96,7 +96,7 @@ final class FetchSession {
                     data.errorCode() != Errors.NONE.code() || data.divergingEpoch().epoch() >= 0;
             sentHighWatermark = isError ? -1 : data.highWatermark();
             sentLogStartOffset = data.logStartOffset();
-            if (data.records().sizeInBytes() > 0 && toCheck.remove(key) != null) {
+            if ((isError || data.records().sizeInBytes() > 0) && toCheck.remove(key) != null) {
                 // Move a served partition to the end, so that every partition gets its turn.
                 toCheck.put(key, this);
             }

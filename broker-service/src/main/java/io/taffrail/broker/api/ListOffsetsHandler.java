@@ -129,7 +129,14 @@ final class ListOffsetsHandler implements ApiHandler {
                                         errorForVersion(version, Errors.forCode(found.errorCode()))
                                                 .code());
                     } else {
-                        partitionResponse.setErrorCode(RemoteLookup.error(failure).code());
+                        // A gateway only starts the download, and expects the storage error.
+                        boolean hasTimedOut =
+                                failure instanceof NotLoadedException && request.timeoutMs() != 1;
+                        partitionResponse.setErrorCode(
+                                (hasTimedOut
+                                                ? Errors.REQUEST_TIMED_OUT
+                                                : RemoteLookup.error(failure))
+                                        .code());
                         if (version >= TAGGED_FIELDS_FROM
                                 && (failure instanceof RemoteStorageException
                                         || failure instanceof NotLoadedException)) {
@@ -184,7 +191,12 @@ final class ListOffsetsHandler implements ApiHandler {
                 // decrease.
                 return Errors.OFFSET_NOT_AVAILABLE;
             }
-            if (timestamp == LATEST) {
+            if (EstimatedLookup.asksForTime(request)) {
+                partitionResponse.setOffset(
+                        view.records() instanceof TieredLog tiered
+                                ? tiered.estimateTimestamp(timestamp)
+                                : UNKNOWN);
+            } else if (timestamp == LATEST) {
                 offset(partitionResponse, log, latest);
             } else if (timestamp == EARLIEST) {
                 offset(partitionResponse, log, view.startOffset());

@@ -1,5 +1,6 @@
 package io.taffrail.broker.api;
 
+import java.nio.ByteBuffer;
 import static io.taffrail.broker.api.ReadReplicas.HERE;
 
 import io.taffrail.broker.partition.Partition;
@@ -17,17 +18,17 @@ import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.ReadResult.OutOfRange;
 import io.taffrail.broker.storage.read.ReadableLog;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
-import io.taffrail.broker.tier.Block;
-import io.taffrail.broker.tier.NotLoadedException;
+import io.taffrail.broker.tier.NotCachedException;
 import io.taffrail.broker.tier.RemoteStorageException;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.broker.tier.TieredLog;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.kernel.disk.SharedChannel;
+import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.wire.ErrorDetail;
 import io.taffrail.protocol.wire.JoinedRecords;
 import io.taffrail.protocol.wire.RegionRecords;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -52,6 +53,8 @@ final class PartitionRead {
     private final ReadReplicas replicas;
     private long availableBytes;
     private boolean isStoreUnavailable;
+    private boolean isPending;
+    private boolean hasReachedLog;
 
     PartitionRead(Partitions partitions, ReadReplicas replicas) {
         this.partitions = partitions;
@@ -74,6 +77,8 @@ final class PartitionRead {
         var data = empty(requested);
         availableBytes = 0;
         isStoreUnavailable = false;
+        isPending = false;
+        hasReachedLog = false;
         if (partition == null) {
             return data.setErrorCode(missing.code());
         }
@@ -107,6 +112,16 @@ final class PartitionRead {
     /** Whether the last read failed only because the object store did, which a wait may cure. */
     boolean isStoreUnavailable() {
         return isStoreUnavailable;
+    }
+
+    /** Whether the request was valid for the partition of the last read. */
+    boolean hasReachedLog() {
+        return hasReachedLog;
+    }
+
+    /** Whether the last read had no records only because they have not been downloaded. */
+    boolean isPending() {
+        return isPending;
     }
 
     private PartitionData forReplica(
@@ -201,8 +216,9 @@ final class PartitionRead {
             long maxOffset,
             boolean minOneBatch,
             Reader reader) {
-        ReadableLog log = reader.isReplica() ? view.log() : view.records();
+        ReadableLog log = reader.isReplica() ? view.log() : TieredLog.cachedOnly(view.records());
         long from = requested.fetchOffset();
+        hasReachedLog = true;
         try {
             // Replicas also receive the empty batches of a compacted log.
             ReadResult found =
@@ -218,13 +234,15 @@ final class PartitionRead {
                     reader.needsClosingMarker() && mayEndEmpty && found instanceof LogSlice slice
                             ? ClosingMarker.of(log, slice, maxOffset)
                             : null;
+            if (marker != null && found instanceof LogSlice slice && slice.file() != null) {
+                log.onReached(slice.file(), slice.position() + slice.sizeInBytes());
+            }
             return with(data, found, marker);
-        } catch (NotLoadedException e) {
-            // Without a high watermark, so that no reader takes it for the end. The download wakes
-            // the fetch.
-            PartitionData pending = empty(requested);
-            ErrorDetail.addTo(pending, String.valueOf(e.getMessage()));
-            return pending;
+        } catch (NotCachedException e) {
+            // Without the message, a gateway would take the offsets up to the end for empty.
+            isPending = true;
+            ErrorDetail.addTo(data, DownloadTurns.PENDING);
+            return data;
         } catch (RemoteStorageException e) {
             isStoreUnavailable = !e.isPermanent();
             ErrorDetail.addTo(data, String.valueOf(e.getMessage()));
@@ -334,7 +352,7 @@ final class PartitionRead {
         return switch (result) {
             case OutOfRange outside -> data.setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code());
             case LogSlice slice -> {
-                AppendFile file = slice.file();
+                ReadableFile file = slice.file();
                 if (file == null) {
                     yield data;
                 }
@@ -352,17 +370,11 @@ final class PartitionRead {
         };
     }
 
-    private static BaseRecords records(AppendFile file, long position, int sizeBytes)
+    private static BaseRecords records(ReadableFile file, long position, int sizeBytes)
             throws IOException {
         SharedChannel channel = file.channelOrNull();
-        if (channel != null) {
-            return new RegionRecords(channel, position, sizeBytes);
-        }
-        if (file instanceof Block block) {
-            return MemoryRecords.readableRecords(block.bytes(position, sizeBytes));
-        }
-        ByteBuffer bytes = ByteBuffer.allocate(sizeBytes);
-        file.read(bytes, position);
-        return MemoryRecords.readableRecords(bytes.flip());
+        return channel != null
+                ? new RegionRecords(channel, position, sizeBytes)
+                : MemoryRecords.readableRecords(file.bytes(position, sizeBytes));
     }
 }

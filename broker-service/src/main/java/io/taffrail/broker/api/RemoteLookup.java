@@ -10,8 +10,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Repeats a lookup in a partition until the objects that it needs have been downloaded. */
 final class RemoteLookup<T> {
-    /** A waiting request delays the later responses of its connection. The download continues. */
-    private static final long WAIT_MS_MAX = 5_000;
+    /** The default of Kafka's {@code remote.list.offsets.request.timeout.ms}. */
+    private static final long WAIT_MS = 30_000;
 
     interface Lookup<T> {
         T in(PartitionView view) throws IOException;
@@ -39,7 +39,7 @@ final class RemoteLookup<T> {
      * @param timeoutMs how long the client wants to wait for downloads; 0 if it has not said
      */
     static <T> CompletableFuture<T> run(Partition partition, long timeoutMs, Lookup<T> lookup) {
-        long waitMs = timeoutMs > 0 ? Math.min(timeoutMs, WAIT_MS_MAX) : WAIT_MS_MAX;
+        long waitMs = timeoutMs > 0 ? timeoutMs : WAIT_MS;
         var running = new RemoteLookup<>(partition, waitMs, lookup);
         running.attempt(true);
         return running.done;
@@ -70,7 +70,9 @@ final class RemoteLookup<T> {
             done.complete(lookup.in(view));
         } catch (NotLoadedException e) {
             if (isFirst) {
-                partition.loop().schedule(waitMs, () -> done.completeExceptionally(e));
+                var timeout =
+                        partition.loop().schedule(waitMs, () -> done.completeExceptionally(e));
+                var _ = done.whenComplete((_, _) -> partition.loop().execute(timeout::cancel));
             }
             // Through the loop, which has then applied the metadata that a missing object
             // refreshed.

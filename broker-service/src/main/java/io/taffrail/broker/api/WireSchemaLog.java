@@ -7,7 +7,7 @@ import io.taffrail.broker.partition.PeerRecords;
 import io.taffrail.broker.schema.SchemaLog;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -173,7 +173,7 @@ public final class WireSchemaLog implements SchemaLog {
         try {
             if (view.log().readRecords(offset, BYTES_MAX, view.highWatermark(), true)
                     instanceof LogSlice slice) {
-                AppendFile file = slice.file();
+                ReadableFile file = slice.file();
                 if (file != null) {
                     ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
                     file.read(batches, slice.position());

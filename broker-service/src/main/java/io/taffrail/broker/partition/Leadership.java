@@ -170,7 +170,7 @@ final class Leadership implements LeaderAppends.LeaderContext {
                                 ErrorCode.KAFKA_STORAGE_ERROR,
                                 "the disk of "
                                         + log.directory()
-                                        + " is full: free some space, or reduce retention"));
+                                        + " is full: free some space (docs/guides/recovery.md)"));
             }
         } else {
             failAll(rejection);

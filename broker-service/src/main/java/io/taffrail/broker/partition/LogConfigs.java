@@ -35,7 +35,7 @@ final class LogConfigs {
                         configs.topicLong(topic, TierConfigs.LOCAL_RETENTION_BYTES),
                         total.retentionBytes());
         long lagMs = lower(configs.topicLong(topic, TierConfigs.COPY_LAG_MS), localMs);
-        // A lag of 0 must not depend on timestamps, which can be in the future.
+        // A lag of 0 must not depend on the clock, which can be set back.
         long lagBytes =
                 lagMs == 0
                         ? 0

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a replica's log consistent with the partition's {@link TierImage}. The log itself knows
- * nothing of the tier: its start offset is the local one, which followers adopt as usual. Confined
- * to the partition's loop.
+ * only the settings: its start offset is the local one, which followers adopt as usual. Confined to
+ * the partition's loop.
  */
 final class PartitionTier {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionTier.class);

@@ -2,7 +2,6 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.partition.ReplicaRole.Leader;
 import io.taffrail.broker.storage.DamagedLogException;
-import io.taffrail.broker.storage.TierSettings;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.log.Retention;
 import io.taffrail.broker.storage.read.LogView;
@@ -306,26 +305,13 @@ final class TierWork {
      * ended.
      */
     private long uploadEndOffset(PartitionLog log) throws IOException {
-        TierSettings settings = log.config().tier();
         PartitionView view = partition.view();
-        if (settings == null
-                || settings.isPaused()
-                || view == null
-                || log.view().segmentCount() == 1) {
-            return 0;
-        }
-        List<Retention.SegmentAge> segments = log.segmentAges();
-        int count =
-                Retention.segmentsToDelete(
-                        segments,
-                        Upload.startOffset(tier.image(), log.view()),
-                        Long.MAX_VALUE,
-                        new Retention.Limits(settings.lagMs(), settings.lagBytes()),
-                        ports.clock().nowMs());
-        return count == 0
+        return view == null
                 ? 0
                 : Math.min(
-                        segments.get(Math.min(count, segments.size() - 1) - 1).endOffset(),
+                        log.uploadEndOffset(
+                                Upload.startOffset(tier.image(), log.view()),
+                                ports.clock().nowMs()),
                         view.lastStableOffset());
     }
 

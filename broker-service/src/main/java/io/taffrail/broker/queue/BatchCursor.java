@@ -2,7 +2,7 @@ package io.taffrail.broker.queue;
 
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.ReadableLog;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -22,11 +22,12 @@ final class BatchCursor {
 
     private final ReadableLog log;
     private final long endOffset;
-    private @Nullable AppendFile file;
+    private @Nullable ReadableFile file;
     private long sliceEnd;
     private long position;
     private ByteBuffer window = ByteBuffer.allocate(0);
     private long windowAt;
+    private long requestedOffset;
 
     BatchCursor(ReadableLog log, long endOffset) {
         this.log = log;
@@ -51,6 +52,7 @@ final class BatchCursor {
                             : BatchHeader.SIZE_BYTES);
             return true;
         }
+        requestedOffset = offset;
         if (!(log.read(offset, SLICE_BYTES, endOffset, true) instanceof LogSlice slice)
                 || slice.isEmpty()) {
             return false;
@@ -60,6 +62,11 @@ final class BatchCursor {
         window = ByteBuffer.allocate(0);
         readHeader(slice.position(), BatchHeader.SIZE_BYTES);
         return true;
+    }
+
+    /** The offset of the last read of the log, which may have failed. */
+    long requestedOffset() {
+        return requestedOffset;
     }
 
     /** False if retention or compaction has removed it. */
@@ -86,6 +93,7 @@ final class BatchCursor {
         }
         position = at;
         header.wrap(window, (int) (at - windowAt));
+        log.onReached(Objects.requireNonNull(file), at + header.sizeInBytes());
     }
 
     QueueDelivery.Region region() {

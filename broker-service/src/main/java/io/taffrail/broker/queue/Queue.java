@@ -8,6 +8,8 @@ import io.taffrail.broker.queue.state.SharePartition;
 import io.taffrail.broker.queue.state.Snapshot;
 import io.taffrail.broker.queue.state.Totals;
 import io.taffrail.broker.queue.state.WorkerLocks;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.broker.tier.NotCachedException;
 import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.kernel.config.MirrorConfigs;
@@ -16,6 +18,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
+import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.QueueResult;
@@ -36,7 +39,14 @@ import org.jspecify.annotations.Nullable;
 final class Queue {
 
     private static final long TIMER_MS_MAX = 1_000;
-    private static final long NEVER = Long.MIN_VALUE;
+
+    /** How long even a fetch that wants no wait stays for a download. */
+    private static final long DOWNLOAD_MS = 2_500;
+
+    /**
+     * @param done reports to the fetch that this partition has nothing more for it now
+     */
+    private record Visit(QueueFetch fetch, long beganMs, Runnable done) {}
 
     final QueueKey key;
     final Partition partition;
@@ -51,7 +61,7 @@ final class Queue {
     private final QueueGauge gauge = new QueueGauge();
     private final DeliveryDelay delay = new DeliveryDelay();
     private final Deque<QueueFetch> waiting = new ArrayDeque<>();
-    private final Deque<Runnable> afterScan = new ArrayDeque<>();
+    private final Deque<Visit> afterScan = new ArrayDeque<>();
     private final LinkedHashMap<String, Long> lastFetchMs = new LinkedHashMap<>();
     private final Runnable wake = this::wake;
     private SharePartition state;
@@ -60,7 +70,11 @@ final class Queue {
 
     private long fetchedMs;
     private long importedVersion;
-    private long downloadingSinceMs = NEVER;
+
+    /** Null until the queue has needed a download. */
+    private @Nullable DownloadTurns<QueueKey> downloads;
+
+    private boolean isDownloading;
 
     /** Why the last scan could not get its records from object storage. */
     private @Nullable Rejection remoteFailure;
@@ -156,16 +170,17 @@ final class Queue {
             return;
         }
         isScanning = false;
+        isDownloading = false;
         if (!waiting.isEmpty()) {
             remoteFailure = null;
         }
         while (!waiting.isEmpty() && serve(waiting.element())) {
             waiting.remove();
         }
-        while (!isScanning && !afterScan.isEmpty()) {
-            afterScan.remove().run();
-        }
         long nowMs = ports.stopwatchMs();
+        while (!isScanning && !afterScan.isEmpty() && !awaitsDownload(afterScan.element(), nowMs)) {
+            afterScan.remove().done.run();
+        }
         // Keys are expensive to reread, so they are kept while workers are fetching.
         if (!isScanning && (!state.settings().isOrdered() || nowMs - fetchedMs >= TIMER_MS_MAX)) {
             state.forgetReadAhead();
@@ -184,6 +199,12 @@ final class Queue {
         }
         timer.at(Math.min(nowMs + TIMER_MS_MAX, Math.min(state.nextWakeMs(), delay.wakeMs)), nowMs);
         delay.cancelWake();
+    }
+
+    private boolean awaitsDownload(Visit visit, long nowMs) {
+        return isDownloading
+                && nowMs - visit.beganMs < DOWNLOAD_MS
+                && visit.fetch.remaining() != null;
     }
 
     private void wake() {
@@ -262,13 +283,19 @@ final class Queue {
             fetch.fail(key, failure);
         }
         waiting.add(fetch);
-        afterScan.add(() -> {
-            // An empty result would mean that the queue has no records.
-            if (remoteFailure != null && isOneShot(fetch) && fetch.remaining() != null) {
-                fetch.fail(key, remoteFailure);
-            }
-            visited.run();
-        });
+        afterScan.add(
+                new Visit(
+                        fetch,
+                        nowMs,
+                        () -> {
+                            // An empty result would mean that the queue has no records.
+                            if (remoteFailure != null
+                                    && isOneShot(fetch)
+                                    && fetch.remaining() != null) {
+                                fetch.fail(key, remoteFailure);
+                            }
+                            visited.run();
+                        }));
         step();
     }
 
@@ -285,6 +312,7 @@ final class Queue {
         }
         // A change of the ordering reloads the queue once its writes are done.
         if (isOrderingChanged || !state.canAcquire() || writes.failure() != null) {
+            endTurn();
             return false;
         }
         WorkerLocks worker = options.worker();
@@ -308,10 +336,12 @@ final class Queue {
                 delivery = new QueueDelivery(state.begin(options, members), new ArrayList<>());
                 scan.collect(delivery, options.bytesMax(), options.equals(fetch.options));
             }
-        } catch (NotLoadedException e) {
+        } catch (NotCachedException e) {
             if (delivery == null || delivery.regions().isEmpty()) {
                 remoteFailure = onUnreadable(e);
-                return awaitDownload(e);
+                isDownloading = true;
+                requestDownload(scan.failedOffset());
+                return false;
             }
         } catch (IOException e) {
             Rejection error = onUnreadable(e);
@@ -319,36 +349,63 @@ final class Queue {
                 remoteFailure = e instanceof RemoteStorageException ? error : null;
                 // Kafka's consumer would retry without a backoff. The timer retries instead.
                 if (e instanceof RemoteStorageException remote && !remote.isPermanent()) {
+                    requestDownload(scan.failedOffset());
                     return false;
                 }
+                endTurn();
                 fetch.fail(key, error);
                 return true;
             }
         }
-        downloadingSinceMs = NEVER;
         if (delivery == null || delivery.regions().isEmpty()) {
             if (scan.isInterrupted()) {
                 isScanning = true;
                 timer.at(ports.stopwatchMs(), ports.stopwatchMs());
+            } else if (options.equals(fetch.options)) {
+                endTurn();
             }
             // The next waiting fetch may acquire the records that this worker skipped.
             return !options.equals(fetch.options) || (worker != null && !isScanning);
+        }
+        if (downloads != null) {
+            downloads.onRead(key, scan.acquiredBytes());
         }
         deliver(fetch, options, delivery);
         return true;
     }
 
-    /**
-     * The download wakes the queue. For a short time, even fetches that want no wait stay for it.
-     */
-    private boolean awaitDownload(NotLoadedException download) {
-        long nowMs = ports.stopwatchMs();
-        if (downloadingSinceMs == NEVER) {
-            downloadingSinceMs = nowMs;
-            download.whenSettled(() -> partition.loop().execute(() -> downloadingSinceMs = NEVER));
+    private void requestDownload(long offset) {
+        downloads = queues.downloads(key);
+        downloads.onMissed(
+                key,
+                offset,
+                () -> {
+                    var isLoaded = new CompletableFuture<Boolean>();
+                    partition.loop().execute(() -> download(offset, isLoaded));
+                    return isLoaded;
+                },
+                () -> partition.loop().execute(this::step));
+    }
+
+    /** Each attempt uses the current tier, because the objects of an earlier one may be deleted. */
+    private void download(long offset, CompletableFuture<Boolean> isLoaded) {
+        try {
+            isLoaded.complete(
+                    refresh()
+                            && view.records().read(offset, 1, view.highWatermark(), true)
+                                    instanceof LogSlice);
+        } catch (NotLoadedException e) {
+            e.whenSettled(() -> partition.loop().execute(() -> download(offset, isLoaded)));
+        } catch (IOException e) {
+            isLoaded.complete(false);
         }
-        isScanning = nowMs - downloadingSinceMs < TIMER_MS_MAX;
-        return false;
+    }
+
+    /** Another partition may have records that the workers can take. */
+    private void endTurn() {
+        if (downloads != null) {
+            downloads.onIdle(key);
+        }
     }
 
     Rejection onUnreadable(IOException e) {
@@ -469,7 +526,8 @@ final class Queue {
     private void close() {
         if (!isClosed) {
             isClosed = true;
-            queues.open.remove(key, this);
+            endTurn();
+            queues.onClosed(this);
             partition.pendingFetches().remove(wake);
             memory.release();
             state.close();
@@ -477,7 +535,7 @@ final class Queue {
             writes.close(reason);
             waiting.forEach(fetch -> fetch.fail(key, reason));
             waiting.clear();
-            afterScan.forEach(Runnable::run);
+            afterScan.forEach(visit -> visit.done.run());
         }
     }
 

@@ -1,7 +1,7 @@
 package io.taffrail.broker.queue;
 
 import io.taffrail.broker.queue.state.Acquisition;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -10,14 +10,10 @@ import java.util.List;
 public record QueueDelivery(Acquisition acquired, List<Region> regions) {
 
     /** Whole batches that are adjacent in a file. */
-    public record Region(AppendFile file, long position, int sizeBytes) {
+    public record Region(ReadableFile file, long position, int sizeBytes) {
 
         public ByteBuffer read() throws IOException {
-            ByteBuffer bytes = ByteBuffer.allocate(sizeBytes);
-            if (file.read(bytes, position) < sizeBytes) {
-                throw new IOException(file.path() + " ends before byte " + (position + sizeBytes));
-            }
-            return bytes.flip();
+            return file.bytes(position, sizeBytes);
         }
     }
 

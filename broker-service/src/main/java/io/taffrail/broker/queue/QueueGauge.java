@@ -2,7 +2,9 @@ package io.taffrail.broker.queue;
 
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.queue.state.SharePartition;
+import io.taffrail.broker.storage.read.ReadableLog;
 import io.taffrail.broker.storage.read.TimestampOffset;
+import io.taffrail.broker.tier.NotCachedException;
 import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.protocol.wire.QueueCounts;
@@ -51,18 +53,32 @@ final class QueueGauge {
     private void findOldest(Queue queue, long endOffset) {
         oldestMs = -1;
         try {
-            // Otherwise a transaction marker would count as the oldest record.
-            queue.scan().skipEmptyBatches();
-            var cursor = new BatchCursor(queue.view().records(), endOffset);
+            oldestMs = readOldest(queue, endOffset);
             oldestOffset = queue.state().startOffset();
-            if (cursor.moveTo(oldestOffset) && !cursor.header.isControl()) {
-                oldestMs = cursor.header.maxTimestamp();
-            }
         } catch (IOException e) {
             queue.partition.onUnreadable(e);
             if (e instanceof RemoteStorageException remote && remote.isPermanent()) {
                 unreadableOffset = queue.state().startOffset();
             }
+        }
+    }
+
+    private static long readOldest(Queue queue, long endOffset) throws IOException {
+        ReadableLog log = queue.view().records();
+        try {
+            // Otherwise a transaction marker would count as the oldest record.
+            queue.scan().skipEmptyBatches();
+        } catch (NotCachedException e) {
+            // The oldest record can be in another block.
+        }
+        long offset = queue.state().startOffset();
+        try {
+            var cursor = new BatchCursor(TieredLog.cachedOnly(log), endOffset);
+            return cursor.moveTo(offset) && !cursor.header.isControl()
+                    ? cursor.header.maxTimestamp()
+                    : -1;
+        } catch (NotCachedException e) {
+            return ((TieredLog) log).estimateTimestamp(offset);
         }
     }
 }

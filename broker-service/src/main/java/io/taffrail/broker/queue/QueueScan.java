@@ -4,11 +4,17 @@ import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.queue.state.QueueSettings;
 import io.taffrail.broker.queue.state.SharePartition;
 import io.taffrail.broker.storage.read.AbortedBatches;
+import io.taffrail.broker.storage.read.ReadableLog;
+import io.taffrail.broker.tier.NotCachedException;
+import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.KeyHash;
 import java.io.IOException;
 
-/** One pass over the log, which feeds records to the state machine and collects a delivery. */
+/**
+ * One pass over the log, which feeds records to the state machine and collects a delivery. It
+ * downloads nothing.
+ */
 final class QueueScan {
 
     /** Limits how long one pass occupies the partition's loop. */
@@ -30,6 +36,7 @@ final class QueueScan {
     private final long wallMs;
     private int affordable;
     private long workBytes;
+    private long acquiredBytes;
 
     /**
      * @param affordable how many more records fit into memory
@@ -45,9 +52,10 @@ final class QueueScan {
         this.settings = state.settings();
         this.delay = delay;
         this.endOffset = endOffset(view, settings);
-        this.cursor = new BatchCursor(view.records(), endOffset);
+        ReadableLog log = TieredLog.cachedOnly(view.records());
+        this.cursor = new BatchCursor(log, endOffset);
         this.batch = cursor.header;
-        this.aborted = new AbortedBatches(view.records());
+        this.aborted = new AbortedBatches(log);
         this.affordable = affordable;
         this.nowMs = nowMs;
         this.wallMs = wallMs;
@@ -71,11 +79,33 @@ final class QueueScan {
                     return false;
                 }
                 examine();
-            } else if (state.ready() >= wanted || !admit()) {
+            } else if (state.ready() >= wanted || !admitAhead()) {
                 break;
             }
         }
         return state.ready() > 0 && state.firstUnknownKey() == SharePartition.NONE;
+    }
+
+    /** Records that are ready do not wait for the download of later ones. */
+    private boolean admitAhead() throws IOException {
+        try {
+            return admit();
+        } catch (NotCachedException e) {
+            if (state.ready() == 0) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** The acquired records' share of their batches, which a delivery contains in whole. */
+    long acquiredBytes() {
+        return acquiredBytes;
+    }
+
+    /** The offset that a failed pass could not read. */
+    long failedOffset() {
+        return cursor.requestedOffset();
     }
 
     /** Advances the frontier over markers, gaps and aborted records. */
@@ -109,7 +139,13 @@ final class QueueScan {
                 admit();
             }
             examine();
+            int before = delivery.acquired().records();
             if (state.acquire(delivery.acquired(), offset, batch.lastOffset(), nowMs)) {
+                acquiredBytes +=
+                        Math.ceilDiv(
+                                (long) batch.sizeInBytes()
+                                        * (delivery.acquired().records() - before),
+                                Math.max(1, batch.recordCount()));
                 delivery.add(cursor.region());
                 bytes += batch.sizeInBytes();
             }

@@ -12,6 +12,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.records.DeadLetter;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -53,6 +54,9 @@ public final class Queues {
     final Map<QueueKey, Queue> open = new ConcurrentHashMap<>();
     final Map<QueueKey, QueueStateLoad> loads = new ConcurrentHashMap<>();
 
+    /** For each group and topic that has needed object storage. */
+    private final Map<QueueKey, DownloadTurns<QueueKey>> downloads = new ConcurrentHashMap<>();
+
     private final Partitions partitions;
     private final StateStore store;
     private final LongAdder delivered = new LongAdder();
@@ -79,6 +83,18 @@ public final class Queues {
 
     public MetadataImage image() {
         return ports.image().get();
+    }
+
+    /** The workers of a group share their downloads, like one reader. */
+    DownloadTurns<QueueKey> downloads(QueueKey key) {
+        return downloads.computeIfAbsent(
+                key.wholeTopic(), _ -> new DownloadTurns<>(ports::stopwatchMs));
+    }
+
+    void onClosed(Queue queue) {
+        open.remove(queue.key, queue);
+        downloads.computeIfPresent(
+                queue.key.wholeTopic(), (_, turns) -> turns.isEmpty() ? null : turns);
     }
 
     boolean isLedElsewhere(QueueKey key) {

@@ -4,7 +4,7 @@ import io.taffrail.broker.storage.read.BatchTimestampSearch;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.TimestampOffset;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.kernel.disk.SharedChannel;
 import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Consecutive batches, and the aborted transactions with records in them: the unit of a download
  * (docs/formats/tiered-storage.md). Readers use it like a segment's file. Immutable.
  */
-public final class Block implements AppendFile {
+final class Block implements ReadableFile {
     static final int HEADER_BYTES = 9;
     private static final int ABORTED_BYTES = 24;
 
@@ -153,7 +153,7 @@ public final class Block implements AppendFile {
         return largest;
     }
 
-    /** A part of the batches, without a copy. */
+    @Override
     public ByteBuffer bytes(long position, int sizeBytes) {
         return batches.slice((int) position, sizeBytes);
     }
@@ -166,8 +166,7 @@ public final class Block implements AppendFile {
         return count;
     }
 
-    @Override
-    public long size() {
+    long size() {
         return batches.limit();
     }
 
@@ -180,29 +179,4 @@ public final class Block implements AppendFile {
     public @Nullable SharedChannel channelOrNull() {
         return null;
     }
-
-    @Override
-    public void append(ByteBuffer[] buffers, int count) throws IOException {
-        throw readOnly();
-    }
-
-    @Override
-    public void overwrite(ByteBuffer bytes, long position) throws IOException {
-        throw readOnly();
-    }
-
-    @Override
-    public void truncate(long sizeBytes) throws IOException {
-        throw readOnly();
-    }
-
-    private IOException readOnly() {
-        return new IOException(path() + " is read-only");
-    }
-
-    @Override
-    public void sync() {}
-
-    @Override
-    public void close() {}
 }

@@ -35,5 +35,10 @@ public interface Bucket {
     /** The URL to which keys are relative, for messages. It ends with a slash. */
     String url();
 
+    /** The URL, and the server if that is not part of it. Brokers compare their addresses. */
+    default String address() {
+        return url();
+    }
+
     default void close() {}
 }

@@ -5,11 +5,9 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -33,8 +31,6 @@ final class BucketWatch {
     static final String FOLDER = Bucket.MARKS;
 
     private static final Logger LOG = LoggerFactory.getLogger(BucketWatch.class);
-    private static final String COPY_RECORD = "copy-detected_";
-    private static final int STALE_INTERVALS = 4;
     private static final int VALID_INTERVALS = 2;
     private static final long RETRY_MS = 2_000;
     private static final int DELETES_AT_ONCE = 8;
@@ -45,13 +41,7 @@ final class BucketWatch {
     private final Loop loop;
     private final Runnable afterRound;
 
-    /** When each mark of the last listing was first seen. */
-    private Map<String, Long> seenMs = Map.of();
-
-    /**
-     * For each unregistered process, its newest mark in the first listing that showed it as such.
-     */
-    private Map<UUID, Long> firstSequences = Map.of();
+    private MarkReview review = MarkReview.NONE;
 
     /** The active brokers without a mark in the last listing. */
     private Set<Integer> absent = Set.of();
@@ -59,8 +49,10 @@ final class BucketWatch {
     /** Those that had none in the listing before it either, so they have not just started. */
     private volatile Set<Integer> strangers = Set.of();
 
+    /** The marks of the first listing, which may have been copied here from another store. */
+    private volatile @Nullable Set<BrokerMark> firstMarks;
+
     private long sequence;
-    private boolean hasUnrecordedCopy;
     private volatile Finding finding;
 
     /**
@@ -107,7 +99,8 @@ final class BucketWatch {
                         .thenCompose(_ -> ports.refreshMetadata().get())
                         .thenComposeAsync(
                                 isCurrent ->
-                                        deleteAll(FOLDER, review(mark, names, isCurrent, begunMs)),
+                                        deleteAll(
+                                                FOLDER, onListed(mark, names, isCurrent, begunMs)),
                                 loop::execute)
                         .thenComposeAsync(_ -> recordCopy(mark), loop)
                         .whenCompleteAsync(
@@ -116,9 +109,9 @@ final class BucketWatch {
 
     /** The other cluster may stop at any time, and still need its objects. */
     private CompletableFuture<Void> recordCopy(BrokerMark own) {
-        return hasUnrecordedCopy
-                ? bucket.put(FOLDER + COPY_RECORD + own, new byte[0], 0)
-                        .thenRunAsync(() -> hasUnrecordedCopy = false, loop)
+        return review.verdict() == MarkReview.Verdict.COPY_FOUND
+                ? bucket.put(FOLDER + MarkReview.COPY_RECORD + own, new byte[0], 0)
+                        .thenRunAsync(() -> review = review.recorded(), loop)
                 : CompletableFuture.completedFuture(null);
     }
 
@@ -136,76 +129,36 @@ final class BucketWatch {
      * @param isCurrent whether the metadata is newer than the listing
      * @return the marks to remove
      */
-    private List<String> review(
+    private List<String> onListed(
             BrokerMark own, List<String> names, boolean isCurrent, long begunMs) {
-        MetadataImage image = ports.image().get();
-        var seen = new HashMap<String, Long>();
-        var marks = new ArrayList<BrokerMark>();
-        var sequences = new HashMap<UUID, Long>();
-        var obsolete = new ArrayList<String>();
-        boolean isAlone = isCurrent && own.isRegistered(image) && names.contains(own.toString());
-        boolean hasCopy = hasUnrecordedCopy;
-        for (String name : names) {
-            BrokerMark mark = BrokerMark.parse(name);
-            if (mark == null) {
-                continue;
-            }
-            long firstMs = seenMs.getOrDefault(name, ports.stopwatchMs());
-            seen.put(name, firstMs);
-            marks.add(mark);
-
-            if (mark.incarnationId().equals(own.incarnationId())) {
-                if (!name.equals(own.toString())) {
-                    obsolete.add(name);
-                }
-                continue;
-            }
-            boolean isRegistered = mark.isRegistered(image);
-            boolean isStale = begunMs - firstMs > STALE_INTERVALS * mark.intervalMs();
-            isAlone &= isRegistered;
-            Long firstSequence = firstSequences.get(mark.incarnationId());
-            if (firstSequence != null && !isRegistered) {
-                sequences.put(mark.incarnationId(), firstSequence);
-            } else if (isCurrent && !isRegistered) {
-                sequences.merge(mark.incarnationId(), mark.sequence(), Math::max);
-            }
-            if (isCurrent && !isRegistered && (!mark.sharesHistory(image) || isRenewed(mark))) {
-                hasCopy = true;
-            } else if (isCurrent && isStale) {
-                obsolete.add(name);
-            }
-        }
-        seenMs = seen;
-        firstSequences = sequences;
-        Set<Integer> absentNow = activeBrokersExcept(brokersOf(marks));
-        strangers = absentNow.stream().filter(absent::contains).collect(Collectors.toSet());
-        absent = absentNow;
-        boolean isRecorded = names.stream().anyMatch(name -> name.startsWith(COPY_RECORD));
-        hasUnrecordedCopy = hasCopy && !isRecorded;
-        String rival = hasCopy || isRecorded ? rivalMessage() : null;
+        review =
+                review.next(
+                        new MarkReview.Round(
+                                own,
+                                names,
+                                ports.image().get(),
+                                isCurrent,
+                                begunMs,
+                                ports.stopwatchMs()));
+        List<BrokerMark> marks =
+                names.stream().map(BrokerMark::parse).filter(Objects::nonNull).toList();
+        firstMarks = firstMarks == null ? Set.copyOf(marks) : firstMarks;
+        noteAbsent(activeBrokersExcept(brokersOf(marks)));
+        String rival = review.hasCopy() ? rivalMessage() : null;
         if (rival != null && finding.rival == null) {
             LOG.error("{}", rival);
         }
-        finding =
-                new Finding(
-                        marks,
-                        begunMs
-                                + (isAlone && rival == null
-                                        ? VALID_INTERVALS * own.intervalMs()
-                                        : 0),
-                        finding.failure,
-                        rival);
-        return obsolete;
+        long validMs =
+                review.verdict() == MarkReview.Verdict.ALONE
+                        ? VALID_INTERVALS * own.intervalMs()
+                        : 0;
+        finding = new Finding(marks, begunMs + validMs, finding.failure, rival);
+        return review.obsolete();
     }
 
-    /**
-     * A process that was replaced can write one last mark, but one that goes on is another
-     * cluster's.
-     */
-    private boolean isRenewed(BrokerMark mark) {
-        return mark.sequence()
-                > firstSequences.getOrDefault(mark.incarnationId(), mark.sequence())
-                        + STALE_INTERVALS;
+    private void noteAbsent(Set<Integer> absentNow) {
+        strangers = absentNow.stream().filter(absent::contains).collect(Collectors.toSet());
+        absent = absentNow;
     }
 
     private Set<Integer> activeBrokersExcept(Set<Integer> marked) {
@@ -267,6 +220,15 @@ final class BucketWatch {
     @Nullable Set<Integer> brokers() {
         List<BrokerMark> marks = finding.marks;
         return marks == null ? null : brokersOf(marks);
+    }
+
+    /** The brokers that have written a mark here while this one was watching. */
+    Set<Integer> renewing() {
+        List<BrokerMark> marks = finding.marks;
+        Set<BrokerMark> first = firstMarks;
+        return marks == null || first == null
+                ? Set.of()
+                : brokersOf(marks.stream().filter(mark -> !first.contains(mark)).toList());
     }
 
     /** Only a broker's current process counts, because an earlier one may have had another URL. */

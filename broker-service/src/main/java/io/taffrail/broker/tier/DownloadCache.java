@@ -4,8 +4,11 @@ import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -16,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Downloaded parts of objects, within a memory pool. Readers share a download, and it outlives
  * their requests. Memory is reserved first, and downloads wait for it in order. Thread-safe.
  *
- * <p>The least recently used part is evicted, but not before its reader has had time to use it.
- * Otherwise many readers would evict each other's parts and make no progress.
+ * <p>Parts that have been read to their end are evicted first. The others may fill three quarters
+ * of the pool. Beyond that they are evicted too, but not before their readers have had time to use
+ * them. Otherwise many readers would evict each other's parts and make no progress.
  *
  * @param <V> a decoded part
  */
@@ -25,9 +29,10 @@ final class DownloadCache<V> {
     private static final long MS = 1_000_000;
     private static final long KEEP_NS = 2_000 * MS;
 
-    /** A fetch can read a part twice before it responds. */
-    private static final long KEEP_CONSUMED_MS = 20;
+    /** A part that nobody has used for so long counts as read. */
+    private static final long ABANDONED_NS = 30_000 * MS;
 
+    private static final long ADMIT_INTERVAL_MS = 50;
     private static final long RETRY_NS = 1_000 * MS;
 
     /**
@@ -36,7 +41,11 @@ final class DownloadCache<V> {
     private static final long UNWANTED_NS = 10_000 * MS;
 
     /** A range of an object. */
-    record Part(String key, int position) {}
+    record Part(String folder, ObjectName object, int position) {
+        String key() {
+            return folder + object;
+        }
+    }
 
     /**
      * @param heapBytes the memory that the decoded part needs
@@ -49,29 +58,32 @@ final class DownloadCache<V> {
         final Set<Runnable> waiters = new LinkedHashSet<>();
         @Nullable V value;
         long wantedNs = clock.nanoTime();
-        long keepUntilNs;
+        long loadedNs;
 
         Entry(Download<V> download) {
             this.download = download;
-        }
-
-        boolean isEvictable(long nowNs) {
-            return value != null && nowNs - keepUntilNs >= 0;
         }
     }
 
     private record Failure(RemoteStorageException cause, long atNs) {}
 
     private final SharedPool memory;
+    private final long unreadBytesMax;
     private final int entriesMin;
     private final Clock clock;
     private final Loop timers;
 
-    /** The entries that have their memory, least recently used first. */
-    private final LinkedHashMap<Part, Entry> admitted = new LinkedHashMap<>();
+    /** The entries that have their memory. */
+    private final Map<Part, Entry> admitted = new HashMap<>();
+
+    // The downloaded entries, least recently used first.
+    private final LinkedHashSet<Entry> unread = new LinkedHashSet<>();
+    private final LinkedHashSet<Entry> consumed = new LinkedHashSet<>();
 
     private final LinkedHashMap<Part, Entry> waiting = new LinkedHashMap<>();
     private final LinkedHashMap<Part, Failure> failures = new LinkedHashMap<>();
+    private long unreadBytes;
+    private long loadingBytes;
     private boolean hasTimer;
 
     /**
@@ -79,6 +91,7 @@ final class DownloadCache<V> {
      */
     DownloadCache(SharedPool memory, int entriesMin, Clock clock, Loop timers) {
         this.memory = memory;
+        this.unreadBytesMax = memory.bytesMax() / 4 * 3;
         this.entriesMin = entriesMin;
         this.clock = clock;
         this.timers = timers;
@@ -93,24 +106,18 @@ final class DownloadCache<V> {
         Entry entry;
         Failure failure;
         synchronized (this) {
-            long nowNs = clock.nanoTime();
-            entry = admitted.get(download.part);
-            if (entry != null && entry.value != null) {
-                admitted.putLast(download.part, entry);
-                return entry.value;
+            V value = use(download.part, wake);
+            if (value != null) {
+                return value;
             }
-            failure = failures.get(download.part);
-            if (failure != null && entry == null && nowNs - failure.atNs > UNWANTED_NS) {
-                failures.remove(download.part);
-                failure = null;
-            }
-            if (failure != null && nowNs - failure.atNs < RETRY_NS) {
+            failure = failure(download.part);
+            if (failure != null && clock.nanoTime() - failure.atNs < RETRY_NS) {
                 throw failure.cause;
             }
+            entry = admitted.get(download.part);
             if (entry == null) {
                 entry = waiting.computeIfAbsent(download.part, _ -> new Entry(download));
             }
-            entry.wantedNs = nowNs;
             entry.waiters.add(wake);
         }
         admit();
@@ -120,42 +127,94 @@ final class DownloadCache<V> {
         throw new NotLoadedException(entry.settled);
     }
 
+    /** Like {@link #get}, but returns null instead of starting a download. */
+    synchronized @Nullable V getIfLoaded(Part part, Runnable wake) throws RemoteStorageException {
+        V value = use(part, wake);
+        if (value == null && failure(part) instanceof Failure failure) {
+            throw failure.cause;
+        }
+        return value;
+    }
+
+    /** Whether the part is cached or on its way. */
+    synchronized boolean has(Part part) {
+        return admitted.containsKey(part) || waiting.containsKey(part);
+    }
+
+    private @Nullable V use(Part part, Runnable wake) {
+        Entry entry = admitted.getOrDefault(part, waiting.get(part));
+        if (entry == null) {
+            return null;
+        }
+        entry.wantedNs = clock.nanoTime();
+        if (entry.value == null) {
+            entry.waiters.add(wake);
+        } else {
+            unreadBytes += consumed.remove(entry) ? entry.download.heapBytes : 0;
+            unread.addLast(entry);
+        }
+        return entry.value;
+    }
+
+    private @Nullable Failure failure(Part part) {
+        Failure failure = failures.get(part);
+        if (failure != null && !has(part) && clock.nanoTime() - failure.atNs > UNWANTED_NS) {
+            failures.remove(part);
+            return null;
+        }
+        return failure;
+    }
+
     /**
-     * Downloads a part that no reader needs yet, while half of the memory stays free for those that
-     * do.
+     * Downloads a part that no reader needs yet, unless that could evict one that is not read.
      *
      * @return whether it is cached or on its way
      */
     boolean prefetch(Download<V> download) {
         Entry entry;
         synchronized (this) {
-            if (admitted.containsKey(download.part)) {
+            if (has(download.part)) {
                 return true;
             }
-            long nowNs = clock.nanoTime();
-            long heldBytes = download.heapBytes;
-            for (Entry each : admitted.values()) {
-                heldBytes += each.isEvictable(nowNs) ? 0 : each.download.heapBytes;
-            }
+            expire();
+            entry = new Entry(download);
             if (!waiting.isEmpty()
-                    || failures.containsKey(download.part)
-                    || heldBytes > memory.bytesMax() / 2
-                    || !reserve(download.heapBytes)) {
+                    || failure(download.part) != null
+                    || unreadBytes + loadingBytes + download.heapBytes > unreadBytesMax
+                    || !tryAdmit(entry)) {
                 return false;
             }
-            entry = new Entry(download);
-            admitted.put(download.part, entry);
         }
         begin(entry);
         return true;
     }
 
     /** Lets other downloads have the memory of a part that has been read to its end. */
-    synchronized void onConsumed(Part part) {
-        Entry entry = admitted.get(part);
-        long untilNs = clock.nanoTime() + KEEP_CONSUMED_MS * MS;
-        if (entry != null && entry.value != null && untilNs - entry.keepUntilNs < 0) {
-            entry.keepUntilNs = untilNs;
+    void onConsumed(Part part) {
+        synchronized (this) {
+            Entry entry = admitted.get(part);
+            if (entry != null && removeUnread(entry)) {
+                consumed.addLast(entry);
+            }
+            if (waiting.isEmpty()) {
+                return;
+            }
+        }
+        // Later, so that the reader can finish with it first.
+        timers.execute(this::admit);
+    }
+
+    private boolean removeUnread(Entry entry) {
+        boolean wasUnread = unread.remove(entry);
+        unreadBytes -= wasUnread ? entry.download.heapBytes : 0;
+        return wasUnread;
+    }
+
+    private void expire() {
+        while (!unread.isEmpty() && clock.nanoTime() - unread.getFirst().wantedNs > ABANDONED_NS) {
+            Entry abandoned = unread.getFirst();
+            removeUnread(abandoned);
+            consumed.addLast(abandoned);
         }
     }
 
@@ -163,12 +222,12 @@ final class DownloadCache<V> {
         var begun = new ArrayList<Entry>();
         var dropped = new ArrayList<Entry>();
         synchronized (this) {
+            expire();
             for (var all = waiting.values().iterator(); all.hasNext(); all.remove()) {
                 Entry next = all.next();
                 if (clock.nanoTime() - next.wantedNs > UNWANTED_NS) {
                     dropped.add(next);
-                } else if (reserve(next.download.heapBytes)) {
-                    admitted.put(next.download.part, next);
+                } else if (tryAdmit(next)) {
                     begun.add(next);
                 } else {
                     break;
@@ -176,7 +235,7 @@ final class DownloadCache<V> {
             }
             if (!waiting.isEmpty() && !hasTimer) {
                 hasTimer = true;
-                timers.schedule(KEEP_CONSUMED_MS, this::onTimer);
+                timers.schedule(ADMIT_INTERVAL_MS, this::onTimer);
             }
         }
         begun.forEach(this::begin);
@@ -190,24 +249,45 @@ final class DownloadCache<V> {
         admit();
     }
 
-    private boolean reserve(long bytes) {
-        long nowNs = clock.nanoTime();
-        var oldest = admitted.values().iterator();
+    private boolean tryAdmit(Entry entry) {
+        long bytes = entry.download.heapBytes;
         while (!memory.tryReserve(bytes)) {
             if (admitted.size() < entriesMin) {
                 memory.add(bytes);
-                return true;
+                break;
             }
-            if (!oldest.hasNext()) {
+            Entry victim = victim(bytes);
+            if (victim == null) {
                 return false;
             }
-            Entry each = oldest.next();
-            if (each.isEvictable(nowNs)) {
-                oldest.remove();
-                memory.release(each.download.heapBytes);
-            }
+            remove(victim);
         }
+        admitted.put(entry.download.part, entry);
+        loadingBytes += bytes;
         return true;
+    }
+
+    private @Nullable Entry victim(long neededBytes) {
+        if (!consumed.isEmpty()) {
+            return consumed.getFirst();
+        }
+        // Otherwise the downloads in progress make room when they have been read.
+        boolean mustEvict =
+                unreadBytes > unreadBytesMax || unreadBytes + neededBytes > memory.bytesMax();
+        long nowNs = clock.nanoTime();
+        return mustEvict
+                ? unread.stream()
+                        .filter(each -> nowNs - each.loadedNs >= KEEP_NS)
+                        .findFirst()
+                        .orElse(null)
+                : null;
+    }
+
+    private void remove(Entry entry) {
+        removeUnread(entry);
+        consumed.remove(entry);
+        admitted.remove(entry.download.part);
+        memory.release(entry.download.heapBytes);
     }
 
     private void begin(Entry entry) {
@@ -227,11 +307,15 @@ final class DownloadCache<V> {
                     && nowNs - failures.firstEntry().getValue().atNs > UNWANTED_NS) {
                 failures.pollFirstEntry();
             }
-            entry.value = value;
-            entry.keepUntilNs = nowNs + KEEP_NS;
-            if (failure != null) {
-                admitted.remove(part);
-                memory.release(entry.download.heapBytes);
+            loadingBytes -= entry.download.heapBytes;
+            if (failure == null) {
+                entry.value = value;
+                entry.loadedNs = nowNs;
+                entry.wantedNs = nowNs;
+                unread.addLast(entry);
+                unreadBytes += entry.download.heapBytes;
+            } else {
+                remove(entry);
                 failures.put(part, new Failure(RemoteStorageException.of(failure), nowNs));
             }
         }
@@ -247,14 +331,12 @@ final class DownloadCache<V> {
 
     /** Evicts the downloaded parts that no reader will need again. */
     synchronized void evict(Predicate<Part> isObsolete) {
-        admitted.values()
-                .removeIf(entry -> {
-                    boolean isEvicted = entry.value != null && isObsolete.test(entry.download.part);
-                    if (isEvicted) {
-                        memory.release(entry.download.heapBytes);
-                    }
-                    return isEvicted;
-                });
+        List<Entry> obsolete =
+                admitted.values().stream()
+                        .filter(entry ->
+                                entry.value != null && isObsolete.test(entry.download.part))
+                        .toList();
+        obsolete.forEach(this::remove);
     }
 
     /** Returns the memory to the pool, which outlives the broker. */

@@ -38,6 +38,7 @@ final class Downloads {
     private final Supplier<CompletableFuture<Boolean>> refreshMetadata;
     private final TierCounters counters;
     private final Clock clock;
+    private final RateLimit rate;
     final DownloadCache<TierIndex> indexes;
     final DownloadCache<Block> blocks;
     private final AtomicLong nextLogMs = new AtomicLong(Long.MIN_VALUE);
@@ -52,6 +53,7 @@ final class Downloads {
         this.refreshMetadata = ports.refreshMetadata();
         this.counters = counters;
         this.clock = ports.clock();
+        this.rate = new RateLimit(ports.downloadBytesPerSecond(), clock, ports.loop());
         this.indexes =
                 new DownloadCache<>(
                         ports.pools().apply(NodeMemory.Use.REMOTE_INDEXES),
@@ -64,26 +66,31 @@ final class Downloads {
     }
 
     Download<TierIndex> index(String folder, ObjectName name, int length) {
-        String key = folder + name;
+        var part = new Part(folder, name, 0);
         return new Download<>(
-                new Part(key, 0),
+                part,
                 ENTRY_BYTES + (long) INDEX_EXPANSION * length,
                 () ->
                         verified(
-                                key,
-                                bucket.get(key, 0, length),
+                                part.key(),
+                                bucket.get(part.key(), 0, length),
                                 bytes -> TierIndex.of(bytes, length)));
     }
 
     Download<Block> block(String folder, Extent extent) {
-        String key = folder + extent.object();
+        var part = new Part(folder, extent.object(), extent.position());
         return new Download<>(
-                new Part(key, extent.position()),
+                part,
                 ENTRY_BYTES + extent.length(),
                 () ->
                         verified(
-                                key,
-                                bucket.get(key, extent.position(), extent.length()),
+                                part.key(),
+                                rate.acquire(extent.length())
+                                        .thenCompose(_ ->
+                                                bucket.get(
+                                                        part.key(),
+                                                        extent.position(),
+                                                        extent.length())),
                                 bytes -> Block.of(extent, bytes)));
     }
 

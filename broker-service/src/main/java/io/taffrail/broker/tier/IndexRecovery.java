@@ -21,7 +21,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds a partition's uploaded records after its metadata was restored from a copy. The index that
  * the copy names has usually been deleted, and the local log may begin after its end. A later index
- * of the same history lists what is needed. Confined to the executor.
+ * of the same history lists what is needed.
+ *
+ * <p>Without such an index, a gap means that this replica deleted the records before it learned of
+ * tiering. Its start offset then applies, as it would to any new leader. Confined to the executor.
  */
 public final class IndexRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(IndexRecovery.class);
@@ -71,7 +74,13 @@ public final class IndexRecovery {
                             failure.map(RemoteStorageException::isPermanent).orElse(hasGap());
                     return isNeeded
                             ? list(ObjectName.Kind.INDEX.from(tier.endOffset()))
-                                    .thenCompose(_ -> tryNext(otherwise))
+                                    .thenCompose(_ ->
+                                            failure.isEmpty() && isGapOfRetention()
+                                                    ? CompletableFuture.completedFuture(
+                                                            TierImage.empty(
+                                                                    tier.version() + 1,
+                                                                    log.logStartOffset()))
+                                                    : tryNext(otherwise))
                             : otherwise;
                 });
     }
@@ -81,6 +90,13 @@ public final class IndexRecovery {
      */
     private boolean hasGap() {
         return log.logStartOffset() > tier.endOffset();
+    }
+
+    /** Call after the listing, and only if the tier's own index is intact. */
+    private boolean isGapOfRetention() {
+        return !tier.isEmpty()
+                && tiering.rival() == null
+                && candidates.stream().allMatch(each -> each.endOffset() < log.logStartOffset());
     }
 
     private CompletableFuture<Void> list(String after) {

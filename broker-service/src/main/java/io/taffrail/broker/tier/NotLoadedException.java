@@ -1,5 +1,6 @@
 package io.taffrail.broker.tier;
 
+import io.taffrail.kernel.runtime.DownloadTurns;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
@@ -10,7 +11,7 @@ public final class NotLoadedException extends IOException {
     private final transient CompletableFuture<Void> settled;
 
     NotLoadedException(CompletableFuture<Void> settled) {
-        super("the records are being downloaded from object storage: retry");
+        super(DownloadTurns.PENDING);
         this.settled = settled;
     }
 

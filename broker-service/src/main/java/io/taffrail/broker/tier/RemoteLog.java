@@ -12,8 +12,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The uploaded records of a partition, as of one {@link TierImage}. No method blocks: one that
  * needs a download starts it and throws {@link NotLoadedException}. Immutable.
+ *
+ * @param mayDownload if false, such a method throws {@link NotCachedException} instead
  */
-public record RemoteLog(RemotePartition partition, TierImage tier) {
+public record RemoteLog(RemotePartition partition, TierImage tier, boolean mayDownload) {
+
+    public RemoteLog(RemotePartition partition, TierImage tier) {
+        this(partition, tier, true);
+    }
+
+    RemoteLog downloading(boolean isAllowed) {
+        return new RemoteLog(partition, tier, isAllowed);
+    }
 
     /** Work that is repeated until the objects that it reads have arrived. */
     interface Lookup<T> {
@@ -40,7 +50,8 @@ public record RemoteLog(RemotePartition partition, TierImage tier) {
     TierIndex index() throws IOException {
         return tier.isEmpty()
                 ? TierIndex.EMPTY
-                : partition.index(ObjectName.indexOf(tier), tier.index().lengthBytes());
+                : partition.index(
+                        ObjectName.indexOf(tier), tier.index().lengthBytes(), mayDownload);
     }
 
     /** The pages and blocks of the index that are not entirely deleted. */
@@ -52,7 +63,7 @@ public record RemoteLog(RemotePartition partition, TierImage tier) {
     List<Extent> blocksOf(Extent extent) throws IOException {
         return extent.isPage()
                 ? Extent.from(
-                        partition.index(extent.object(), extent.length()).extents(),
+                        partition.index(extent.object(), extent.length(), mayDownload).extents(),
                         tier.startOffset())
                 : List.of(extent);
     }
@@ -84,19 +95,20 @@ public record RemoteLog(RemotePartition partition, TierImage tier) {
                                             partition.name,
                                             ObjectName.indexOf(tier),
                                             next),
-                            true));
+                            // A gap before the local log is closed by its new leader.
+                            !blocks.isEmpty()));
         }
-        return partition.readAhead(blocks);
+        return partition.block(blocks.getFirst(), mayDownload);
     }
 
     /**
      * Like {@link #blocksFrom}, but it continues from the last entry that was found. With many
      * readers, an index can be evicted before the page or block that it lists has arrived.
      */
-    private List<Extent> locate(long offset) throws IOException {
+    List<Extent> locate(long offset) throws IOException {
         try {
             return descend(extents(), offset);
-        } catch (NotLoadedException e) {
+        } catch (NotLoadedException | NotCachedException e) {
             Extent known = partition.located(tier.index(), offset);
             if (known == null) {
                 throw e;
@@ -119,7 +131,13 @@ public record RemoteLog(RemotePartition partition, TierImage tier) {
         return search(
                 timestamp,
                 endOffset,
-                block -> partition.block(block).firstNotOlder(timestamp, tier.startOffset()));
+                block -> searched(block).firstNotOlder(timestamp, tier.startOffset()));
+    }
+
+    private Block searched(Extent extent) throws IOException {
+        Block block = partition.block(extent, mayDownload);
+        partition.release(extent);
+        return block;
     }
 
     /** Like {@link #firstNotOlder}, but returns the start of the record's block. */
@@ -179,10 +197,7 @@ public record RemoteLog(RemotePartition partition, TierImage tier) {
             } else if (each.isPage()) {
                 largest = largest(blocksOf(each), largest);
             } else {
-                largest =
-                        Math.max(
-                                largest,
-                                partition.block(each).maxTimestampFrom(tier.startOffset()));
+                largest = Math.max(largest, searched(each).maxTimestampFrom(tier.startOffset()));
             }
         }
         return largest;

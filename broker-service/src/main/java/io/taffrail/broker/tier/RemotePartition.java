@@ -8,18 +8,15 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A partition's folder in the object store, and its read-ahead. Thread-safe. */
+/** A partition's folder in the object store, and what its readers have done lately. Thread-safe. */
 public final class RemotePartition {
-    private static final int READ_AHEAD_BLOCKS = 8;
-
-    /** A reader that takes longer for a block gains little from read-ahead, and would waste it. */
-    private static final long SEQUENTIAL_NS = 250_000_000;
+    /** The period over which a reader's speed is measured. */
+    private static final long RECENT_NS = 1_000_000_000;
 
     private static final int READERS_MAX = 16;
 
@@ -29,8 +26,10 @@ public final class RemotePartition {
     private final Downloads downloads;
     private final Runnable wake;
 
-    /** When each recent block was first read, by its end offset. */
-    private final LinkedHashMap<Long, Long> firstReadNs = new LinkedHashMap<>();
+    private record Finished(long startOffset, long atNs) {}
+
+    /** The blocks that were recently read to their end, by end offset, oldest first. */
+    private final LinkedHashMap<Long, Finished> finished = new LinkedHashMap<>();
 
     /**
      * The pages and blocks that readers needed last, oldest first, and the index that lists them.
@@ -67,41 +66,42 @@ public final class RemotePartition {
                 + "/";
     }
 
-    TierIndex index(ObjectName object, int length) throws IOException {
-        return get(downloads.indexes, downloads.index(folder, object, length));
+    /** Readers remember the entry that they need, so the memory is free for others at once. */
+    TierIndex index(ObjectName object, int length, boolean mayDownload) throws IOException {
+        Download<TierIndex> download = downloads.index(folder, object, length);
+        TierIndex index = get(downloads.indexes, download, mayDownload);
+        downloads.indexes.onConsumed(download.part());
+        return index;
     }
 
-    Block block(Extent extent) throws IOException {
-        return get(downloads.blocks, downloads.block(folder, extent));
+    Block block(Extent extent, boolean mayDownload) throws IOException {
+        return get(downloads.blocks, downloads.block(folder, extent), mayDownload);
     }
 
-    private <V> V get(DownloadCache<V> cache, Download<V> download) throws IOException {
+    private <V> V get(DownloadCache<V> cache, Download<V> download, boolean mayDownload)
+            throws IOException {
         try {
-            return cache.get(download, wake);
+            V value =
+                    mayDownload
+                            ? cache.get(download, wake)
+                            : cache.getIfLoaded(download.part(), wake);
+            if (value == null) {
+                throw new NotCachedException();
+            }
+            return value;
         } catch (RemoteStorageException e) {
             throw downloads.reported(name, e);
         }
     }
 
-    /**
-     * The first of the blocks. The others are downloaded too if a reader is moving through them.
-     */
-    Block readAhead(List<Extent> blocks) throws IOException {
-        try {
-            Block block = block(blocks.getFirst());
-            onRead(block.extent());
-            return block;
-        } finally {
-            int count =
-                    followsRecentRead(blocks.getFirst())
-                            ? Math.min(READ_AHEAD_BLOCKS, blocks.size() - 1)
-                            : 0;
-            for (int i = 1;
-                    i <= count && downloads.blocks.prefetch(downloads.block(folder, blocks.get(i)));
-                    i++) {
-                // Stops when memory is short.
-            }
-        }
+    /** Whether the block is cached or on its way. */
+    boolean has(Extent block) {
+        return downloads.blocks.has(downloads.block(folder, block).part());
+    }
+
+    /** See {@link DownloadCache#prefetch}. */
+    boolean prefetch(Extent block) {
+        return downloads.blocks.prefetch(downloads.block(folder, block));
     }
 
     synchronized void onLocated(TierImage.Index in, Extent extent) {
@@ -142,20 +142,37 @@ public final class RemotePartition {
                 .orElseGet(() -> new TimeSearch(tier, timestamp, tier.startOffset(), null));
     }
 
-    private synchronized void onRead(Extent block) {
-        long nowNs = tiering.ports.clock().nanoTime();
-        firstReadNs.putIfAbsent(block.endOffset(), nowNs);
-        if (firstReadNs.size() > READERS_MAX) {
-            firstReadNs.pollFirstEntry();
+    /** Called when a reader has reached the end of the block. */
+    void onFinished(Extent block) {
+        synchronized (this) {
+            long nowNs = forgetOldReads();
+            finished.putIfAbsent(block.endOffset(), new Finished(block.startOffset(), nowNs));
         }
+        release(block);
     }
 
-    private synchronized boolean followsRecentRead(Extent block) {
-        Long previousNs = firstReadNs.get(block.startOffset());
-        return previousNs != null && tiering.ports.clock().nanoTime() - previousNs < SEQUENTIAL_NS;
+    private long forgetOldReads() {
+        long nowNs = tiering.ports.clock().nanoTime();
+        while (!finished.isEmpty() && nowNs - finished.firstEntry().getValue().atNs >= RECENT_NS) {
+            finished.pollFirstEntry();
+        }
+        return nowNs;
     }
 
-    void onConsumed(Extent block) {
+    /** How many blocks directly before the offset were finished in the last second. */
+    synchronized int recentlyFinished(long offset, int countMax) {
+        forgetOldReads();
+        int count = 0;
+        for (Finished each = finished.get(offset);
+                each != null && count < countMax;
+                each = finished.get(each.startOffset)) {
+            count++;
+        }
+        return count;
+    }
+
+    /** Lets other downloads have the block's memory. */
+    void release(Extent block) {
         downloads.blocks.onConsumed(downloads.block(folder, block).part());
     }
 
@@ -164,20 +181,16 @@ public final class RemotePartition {
         if (before.isEmpty()) {
             return;
         }
-        String index = folder + ObjectName.indexOf(before);
+        var index = new DownloadCache.Part(folder, ObjectName.indexOf(before), 0);
         long startOffset = after.isEmpty() ? Long.MAX_VALUE : after.startOffset();
         Predicate<DownloadCache.Part> isExpired =
-                part ->
-                        part.key().startsWith(folder)
-                                && ObjectName.parse(part.key().substring(folder.length()))
-                                        instanceof ObjectName name
-                                && name.endOffset() <= startOffset;
+                part -> part.folder().equals(folder) && part.object().endOffset() <= startOffset;
         if (startOffset > before.startOffset()) {
             downloads.blocks.evict(isExpired);
             downloads.indexes.evict(isExpired);
         }
         if (!before.index().equals(after.index())) {
-            downloads.indexes.evict(part -> part.key().equals(index));
+            downloads.indexes.evict(index::equals);
         }
     }
 

@@ -23,6 +23,8 @@ import java.util.function.Supplier;
  * @param refreshMetadata completes with whether the controller has responded
  * @param controller sends changes; it completes or fails within a deadline
  * @param intervalMs {@code remote.log.manager.task.interval.ms}
+ * @param uploadBytesPerSecond {@code remote.log.manager.copy.max.bytes.per.second}
+ * @param downloadBytesPerSecond {@code remote.log.manager.fetch.max.bytes.per.second}
  */
 public record TierPorts(
         int localId,
@@ -36,7 +38,9 @@ public record TierPorts(
         Supplier<MetadataImage> image,
         Supplier<CompletableFuture<Boolean>> refreshMetadata,
         Function<List<TierChange>, CompletableFuture<?>> controller,
-        LongSupplier intervalMs) {
+        LongSupplier intervalMs,
+        LongSupplier uploadBytesPerSecond,
+        LongSupplier downloadBytesPerSecond) {
 
     /** Monotonic time, for measuring durations. */
     long stopwatchMs() {

@@ -6,6 +6,7 @@ import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.ReadableLog;
 import io.taffrail.broker.storage.read.TimestampOffset;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.protocol.records.EndedTransactions.Aborted;
 import java.io.IOException;
@@ -14,6 +15,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Both tiers of a partition as one log. Records that are in both are read from the local one. */
 public record TieredLog(LogView local, RemoteLog remote) implements ReadableLog {
+
+    /**
+     * The same records for a reader that decides itself when to download. Its reads throw {@link
+     * NotCachedException} instead.
+     */
+    public static ReadableLog cachedOnly(ReadableLog log) {
+        return log instanceof TieredLog(LogView local, RemoteLog remote)
+                ? new TieredLog(local, remote.downloading(false))
+                : log;
+    }
 
     @Override
     public long logStartOffset() {
@@ -31,7 +42,7 @@ public record TieredLog(LogView local, RemoteLog remote) implements ReadableLog 
         return local.endOffset();
     }
 
-    private boolean isLocal(long offset) {
+    boolean isLocal(long offset) {
         return Math.max(offset, logStartOffset()) >= local.logStartOffset();
     }
 
@@ -71,11 +82,27 @@ public record TieredLog(LogView local, RemoteLog remote) implements ReadableLog 
         }
         Block block = blockAt(startOffset);
         LogSlice slice = block.slice(startOffset, maxBytes, upToOffset, minOneBatch, skipsEmpty);
-        // A queue reads a whole block, and then delivers it in many parts.
-        if (skipsEmpty && slice.position() + slice.sizeInBytes() == block.size()) {
-            remote.partition().onConsumed(block.extent());
+        // A queue looks at a whole block before it delivers it, and one byte only asks for it.
+        if (skipsEmpty && maxBytes > 1 && slice.position() + slice.sizeInBytes() == block.size()) {
+            remote.partition().onFinished(block.extent());
         }
         return slice;
+    }
+
+    @Override
+    public void onReached(ReadableFile file, long position) {
+        if (file instanceof Block block && position == block.size()) {
+            remote.partition().onFinished(block.extent());
+            var plan = new DownloadPlan();
+            plan.add(this, block.extent().startOffset());
+            plan.readAhead();
+        }
+    }
+
+    /** The largest timestamp in the block of an uploaded offset, or -1. It downloads no records. */
+    public long estimateTimestamp(long offset) throws IOException {
+        List<Extent> blocks = remote.locate(offset);
+        return blocks.isEmpty() ? -1 : blocks.getFirst().maxTimestamp();
     }
 
     private Block blockAt(long offset) throws IOException {

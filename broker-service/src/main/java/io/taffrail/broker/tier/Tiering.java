@@ -6,6 +6,7 @@ import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TierChange;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -25,6 +26,8 @@ public final class Tiering {
     final Downloads downloads;
     final BucketWatch watch;
     final SharedPool uploadMemory;
+    final UploadWindow uploadWindow;
+    final RateLimit uploadRate;
 
     /** For sweeps and new replicas, which each hold a listing or an index. */
     final Permits chores;
@@ -49,6 +52,8 @@ public final class Tiering {
         this.watch = new BucketWatch(bucket, check, ports, this::afterRound);
         this.deletedTopics = new DeletedTopics(bucket, watch, ports);
         this.uploadMemory = ports.pools().apply(NodeMemory.Use.UPLOADS);
+        this.uploadWindow = new UploadWindow(ports.clock());
+        this.uploadRate = new RateLimit(ports.uploadBytesPerSecond(), ports.clock(), ports.loop());
         this.uploads = new Permits(UPLOADS_AT_ONCE, ports.loop()::execute);
         this.chores = new Permits(CHORES_AT_ONCE, ports.loop()::execute);
         this.commits = new TierCommits(ports);
@@ -56,6 +61,11 @@ public final class Tiering {
 
     public boolean hasStore() {
         return store != null;
+    }
+
+    /** What the broker declares as its store. Call only if it has one. */
+    public String storeAddress() {
+        return Objects.requireNonNull(store).address();
     }
 
     /** Call once the broker is registered. */
@@ -90,9 +100,18 @@ public final class Tiering {
         return !hasStore() || watch.failure() != null || isr.stream().allMatch(watch::hasChecked);
     }
 
+    /** The other stores that registered brokers have declared, by broker. */
+    private Map<Integer, String> otherStores() {
+        Map<Integer, String> stores = TierConfigs.stores(ports.image().get());
+        stores.values().removeIf(storeAddress()::equals);
+        stores.remove(ports.localId());
+        return stores;
+    }
+
     /**
      * Why a partition with these in-sync replicas must not upload, or null. A replica that uses a
-     * different store would lose the records when it is elected.
+     * different store would lose the records when it is elected, and so would a cluster that is
+     * moving to one.
      */
     public @Nullable String uploadObstacle(List<Integer> isr) {
         Set<Integer> users = watch.brokers();
@@ -101,6 +120,13 @@ public final class Tiering {
                     ? Objects.requireNonNullElse(
                             watch.failure(), "the object store has not responded yet")
                     : bucket.noStore();
+        }
+        Map<Integer, String> others = otherStores();
+        // A new mark proves that another address leads to the same store.
+        others.keySet().removeAll(watch.renewing());
+        if (!others.isEmpty()) {
+            return "broker %d has the store %s, but others were last started with %s: restart all brokers with the same %s, and unregister those that will not return"
+                    .formatted(ports.localId(), storeAddress(), others, TierConfigs.URL);
         }
         List<Integer> absent = isr.stream().filter(id -> !users.contains(id)).toList();
         return absent.isEmpty()

@@ -5,7 +5,7 @@ import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.kernel.metadata.TierImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,11 +20,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies a range of a local log to the object store: the records, then any full pages, then a new
  * index. No reader uses them before the controller has committed the result. It runs on the upload
- * worker, because it reads the disk.
+ * worker, because it reads the disk. If an object fails, the result has those before it.
  */
 public final class Upload {
     /** Room for the headers of blocks, and for some aborted transactions. */
     private static final int SLACK_BYTES = 4 << 10;
+
+    /** No object is added after this time, so that a slow upload is committed in parts. */
+    private static final long ADDING_MS = 15_000;
 
     private final RemotePartition partition;
     private final Tiering tiering;
@@ -37,15 +40,19 @@ public final class Upload {
     private final int leaderEpoch;
     private final long nonce;
     private final long nowMs;
-    private final UploadedBatches batches;
+    private final long beganMs;
+    private final List<Put> objects = new ArrayList<>();
     private final List<Extent> added = new ArrayList<>();
-    private final List<CompletableFuture<Void>> puts = new ArrayList<>();
     private final CompletableFuture<Void> read = new CompletableFuture<>();
-    private TierIndex earlier = TierIndex.EMPTY;
+    private UploadedBatches batches;
+    private Downloads.@Nullable WholeIndex earlier;
     private long addedBytes;
 
+    /** An object of records that has been sent. */
+    private record Put(List<Source> sources, CompletableFuture<Void> done) {}
+
     /** The batches of the next block, and the aborted transactions that may have records in it. */
-    private record Source(LogSlice slice, AppendFile file, List<AbortedTransaction> aborted) {
+    private record Source(LogSlice slice, ReadableFile file, List<AbortedTransaction> aborted) {
         long sizeBytes() {
             return Block.sizeBytes(slice.sizeInBytes(), aborted.size());
         }
@@ -66,6 +73,7 @@ public final class Upload {
         this.leaderEpoch = leaderEpoch;
         this.nonce = tiering.ports.nonces().getAsLong();
         this.nowMs = tiering.ports.clock().nowMs();
+        this.beganMs = tiering.ports.stopwatchMs();
         this.batches = new UploadedBatches(startOffset, nowMs);
     }
 
@@ -92,7 +100,7 @@ public final class Upload {
                         : tiering.downloads
                                 .wholeIndex(partition.folder, before)
                                 .thenAccept(whole -> {
-                                    earlier = whole.index();
+                                    earlier = whole;
                                     batches.continueFrom(whole);
                                 });
         return loaded.thenComposeAsync(
@@ -101,7 +109,9 @@ public final class Upload {
                             return read;
                         },
                         worker)
-                .thenCompose(_ -> allPuts())
+                .thenCompose(_ ->
+                        allOf(objects.stream().map(Put::done).toList()).exceptionally(_ -> null))
+                .thenComposeAsync(_ -> keepStored(), worker)
                 .thenComposeAsync(
                         _ ->
                                 added.isEmpty()
@@ -110,63 +120,141 @@ public final class Upload {
                         worker);
     }
 
-    private CompletableFuture<Void> allPuts() {
-        return CompletableFuture.allOf(puts.toArray(CompletableFuture<?>[]::new));
+    private static CompletableFuture<Void> allOf(List<CompletableFuture<Void>> requests) {
+        return CompletableFuture.allOf(requests.toArray(CompletableFuture<?>[]::new));
     }
 
     private void reserveNextObject() {
         try {
-            boolean hasFailed = puts.stream().anyMatch(CompletableFuture::isCompletedExceptionally);
-            Source first = hasFailed ? null : nextSource();
+            boolean isOver =
+                    !objects.isEmpty()
+                            && (tiering.ports.stopwatchMs() - beganMs >= ADDING_MS
+                                    || objects.stream()
+                                            .anyMatch(
+                                                    each -> each.done.isCompletedExceptionally()));
+            int objectBytes = Math.min(limits.objectBytes(), tiering.uploadWindow.bytes());
+            Source first = isOver ? null : nextSource(objectBytes);
             if (first == null) {
                 read.complete(null);
                 return;
             }
-            long leftBytes = log.bytesFrom(batches.endOffset()) + SLACK_BYTES;
+            long leftBytes =
+                    log.bytesFrom(batches.endOffset()) - log.bytesFrom(endOffset) + SLACK_BYTES;
             int capacity =
                     Math.toIntExact(
                             Math.max(
                                     first.sizeBytes(),
-                                    Math.min(limits.objectBytes() + SLACK_BYTES, leftBytes)));
-            Runnable granted = () -> worker.execute(() -> putObject(first, capacity));
-            if (tiering.uploadMemory.reserve(capacity, granted)) {
-                granted.run();
-            }
+                                    Math.min(objectBytes + SLACK_BYTES, leftBytes)));
+            var _ =
+                    tiering.uploadRate
+                            .acquire(capacity)
+                            .thenCompose(_ -> tiering.uploadWindow.acquire(capacity))
+                            .thenCompose(_ -> reserveMemory(capacity))
+                            .thenRunAsync(() -> putObject(first, objectBytes, capacity), worker);
         } catch (IOException | RuntimeException e) {
             read.completeExceptionally(e);
         }
     }
 
-    private @Nullable Source nextSource() throws IOException {
+    private CompletableFuture<Void> reserveMemory(int bytes) {
+        var granted = new CompletableFuture<Void>();
+        if (tiering.uploadMemory.reserve(bytes, () -> granted.complete(null))) {
+            granted.complete(null);
+        }
+        return granted;
+    }
+
+    private void release(int bytes) {
+        tiering.uploadMemory.release(bytes);
+        tiering.uploadWindow.release(bytes);
+    }
+
+    private @Nullable Source nextSource(int objectBytes) throws IOException {
         if (addedBytes < limits.uploadBytes()
-                && log.read(batches.endOffset(), limits.blockBytes(), endOffset, true)
+                && log.read(
+                                batches.endOffset(),
+                                Math.min(limits.blockBytes(), objectBytes),
+                                endOffset,
+                                true)
                         instanceof LogSlice slice
-                && slice.file() instanceof AppendFile file) {
+                && slice.file() instanceof ReadableFile file) {
             return new Source(slice, file, log.abortedIn(slice, endOffset));
         }
         return null;
     }
 
-    private void putObject(Source first, int capacity) {
+    private void putObject(Source first, int objectBytes, int capacity) {
         try {
             ByteBuffer object = ByteBuffer.allocate(capacity);
+            var sources = new ArrayList<Source>();
             var blocks = new ArrayList<Function<ObjectName, Extent>>();
             for (Source next = first;
                     next != null && next.sizeBytes() <= object.remaining();
-                    next = object.position() < limits.objectBytes() ? nextSource() : null) {
+                    next = object.position() < objectBytes ? nextSource(objectBytes) : null) {
+                sources.add(next);
                 blocks.add(addBlock(object, next));
             }
             ObjectName name = name(ObjectName.Kind.RECORDS, batches.endOffset());
             blocks.forEach(block -> added.add(block.apply(name)));
-            puts.add(
-                    put(name, object.array(), object.position())
-                            .whenComplete((_, _) -> tiering.uploadMemory.release(capacity)));
+            objects.add(
+                    new Put(
+                            sources,
+                            tiering.uploadWindow
+                                    .measured(put(name, object.array(), object.position()))
+                                    .whenComplete((_, _) -> release(capacity))));
         } catch (IOException | RuntimeException e) {
-            tiering.uploadMemory.release(capacity);
+            release(capacity);
             read.completeExceptionally(e);
             return;
         }
         reserveNextObject();
+    }
+
+    /** Gives up the objects from the first failed one on. Fails if none is left. */
+    private CompletableFuture<Void> keepStored() {
+        List<Put> stored =
+                objects.stream().takeWhile(each -> !each.done.isCompletedExceptionally()).toList();
+        if (stored.size() == objects.size()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (stored.isEmpty()) {
+            return objects.getFirst().done;
+        }
+        List<Source> sources = stored.stream().flatMap(each -> each.sources.stream()).toList();
+        added.subList(sources.size(), added.size()).clear();
+        addedBytes = added.stream().mapToLong(Extent::sizeBytes).sum();
+        int bytes = sources.stream().mapToInt(each -> each.slice.sizeInBytes()).max().orElseThrow();
+        return reserveMemory(bytes)
+                .thenComposeAsync(_ -> rewind(sources, ByteBuffer.allocate(bytes)), worker)
+                .whenComplete((_, _) -> tiering.uploadMemory.release(bytes));
+    }
+
+    /** Derives the state for the index again, because it must not include later batches. */
+    private CompletableFuture<Void> rewind(List<Source> sources, ByteBuffer buffer) {
+        batches = new UploadedBatches(startOffset, nowMs);
+        if (earlier != null) {
+            batches.continueFrom(earlier);
+        }
+        try {
+            for (Source each : sources) {
+                addBatches(buffer.slice(0, each.slice.sizeInBytes()), each);
+            }
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Fills the buffer from the source, and returns the largest timestamp. */
+    private long addBatches(ByteBuffer content, Source source) throws IOException {
+        if (source.file.read(content, source.slice.position()) < source.slice.sizeInBytes()) {
+            throw new DamagedLogException(
+                    source.file.path(),
+                    source.slice.position(),
+                    batches.endOffset(),
+                    "the segment is truncated");
+        }
+        return batches.add(content.flip(), source.file.path(), source.slice.position());
     }
 
     /** Returns the block's entry as a function of its object's name, which is not known yet. */
@@ -174,17 +262,9 @@ public final class Upload {
             throws IOException {
         int position = object.position();
         int batchBytes = source.slice.sizeInBytes();
-        ByteBuffer content = object.slice(position + Block.HEADER_BYTES, batchBytes);
-        if (source.file.read(content, source.slice.position()) < batchBytes) {
-            throw new DamagedLogException(
-                    source.file.path(),
-                    source.slice.position(),
-                    batches.endOffset(),
-                    "the segment is truncated");
-        }
         long from = batches.endOffset();
         long maxTimestamp =
-                batches.add(content.flip(), source.file.path(), source.slice.position());
+                addBatches(object.slice(position + Block.HEADER_BYTES, batchBytes), source);
         long to = batches.endOffset();
         Block.finish(
                 object,
@@ -201,7 +281,11 @@ public final class Upload {
 
     private CompletableFuture<TierImage> putIndex(long producerExpirationMs) {
         long start = before.isEmpty() ? startOffset : before.startOffset();
-        var extents = new ArrayList<>(Extent.from(earlier.extents(), start));
+        var extents =
+                new ArrayList<>(
+                        Extent.from(
+                                earlier == null ? List.of() : earlier.index().extents(), start));
+        var pagePuts = new ArrayList<CompletableFuture<Void>>();
         extents.addAll(added);
         int pages = (int) extents.stream().filter(Extent::isPage).count();
         for (; extents.size() - pages >= limits.pageBlocks(); pages++) {
@@ -212,7 +296,7 @@ public final class Upload {
                 end++;
             }
             List<Extent> blocks = extents.subList(pages, end);
-            Extent page = putPage(blocks);
+            Extent page = putPage(blocks, pagePuts);
             blocks.clear();
             extents.add(pages, page);
         }
@@ -236,12 +320,12 @@ public final class Upload {
                         before.sizeBytes() + addedBytes,
                         before.isEmpty() ? added.getFirst().newestMs() : before.oldestMs(),
                         Math.max(before.maxTimestamp(), largest(added, Extent::newestMs)));
-        return allPuts()
+        return allOf(pagePuts)
                 .thenCompose(_ -> put(ObjectName.indexOf(after), object, object.length))
                 .thenApply(_ -> after);
     }
 
-    private Extent putPage(List<Extent> blocks) {
+    private Extent putPage(List<Extent> blocks, List<CompletableFuture<Void>> puts) {
         byte[] bytes = new TierIndex(blocks, LeaderEpochs.EMPTY, 0).toBytes();
         ObjectName name = name(ObjectName.Kind.PAGE, blocks.getLast().endOffset());
         puts.add(put(name, bytes, bytes.length));

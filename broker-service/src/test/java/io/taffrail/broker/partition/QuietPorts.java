@@ -171,6 +171,8 @@ final class QuietPorts {
                         () -> MetadataImage.EMPTY,
                         news,
                         _ -> new CompletableFuture<>(),
-                        () -> 30_000));
+                        () -> 30_000,
+                        () -> Long.MAX_VALUE,
+                        () -> Long.MAX_VALUE));
     }
 }

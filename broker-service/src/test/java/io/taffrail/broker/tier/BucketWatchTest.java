@@ -3,6 +3,8 @@ package io.taffrail.broker.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.kernel.config.ClusterSettings;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -146,6 +148,24 @@ class BucketWatchTest {
         register(2, new UUID(0, 3));
 
         assertThat(tiering.isChecked(List.of(1, 2))).isFalse();
+    }
+
+    @Test
+    void aBrokerWithAnotherAddressStopsAllUploadsUntilItRenewsAMarkHere() {
+        register(2, OTHER);
+        var declared =
+                new MetadataEvent.ConfigChanged(
+                        ClusterSettings.declaredBy(2), TierConfigs.URL, "file:///old/");
+        store.image = store.image.evolve(declared, store.image.appliedIndex());
+        // It was copied with the objects.
+        mark(2, 0);
+        tiering.begin();
+        store.time.pass(TierFixture.INTERVAL_MS + 1_000);
+        assertThat(tiering.uploadObstacle(List.of(1))).contains("memory:///", "2=file:///old/");
+
+        mark(2, 1);
+        store.time.pass(TierFixture.INTERVAL_MS);
+        assertThat(tiering.uploadObstacle(List.of(1, 2))).isNull();
     }
 
     /** Otherwise a copy of the cluster would remove it as stale, and then delete the objects. */

@@ -22,7 +22,7 @@ class DownloadCacheTest {
 
     private DownloadCache.Download<String> download(String key, int bytes) {
         return new DownloadCache.Download<>(
-                new DownloadCache.Part(key, 0),
+                new DownloadCache.Part(key, new ObjectName(ObjectName.Kind.RECORDS, 1, 0, 0), 0),
                 bytes,
                 () -> {
                     begun.add(key);
@@ -92,6 +92,28 @@ class DownloadCacheTest {
     }
 
     @Test
+    void aFastReaderDoesNotEvictThePartOfASlowOne() {
+        var _ = read("slow", 300);
+        for (int i = 0; i < 1_000; i++) {
+            DownloadCache.Part part = download("fast" + i, 300).part();
+            var _ = read("fast" + i, 300).thenRun(() -> cache.onConsumed(part));
+            time.pass(20);
+        }
+
+        assertThat(begun).hasSize(1_001);
+        assertThat(read("slow", 300)).isCompleted();
+    }
+
+    @Test
+    void anAbandonedPartMakesRoomForReadAhead() {
+        var _ = read("abandoned", 700);
+        time.pass(29_000);
+        assertThat(cache.prefetch(download("ahead", 700))).isFalse();
+        time.pass(2_000);
+        assertThat(cache.prefetch(download("ahead", 700))).isTrue();
+    }
+
+    @Test
     void smallPartsDoNotOvertakeALargeOne() {
         var _ = List.of(read("first", 500), read("large", 900), read("small", 100));
         time.pass(3_000);
@@ -110,14 +132,14 @@ class DownloadCacheTest {
     }
 
     @Test
-    void readAheadLeavesHalfOfTheMemoryToReaders() {
+    void readAheadLeavesAQuarterOfTheMemoryToReaders() {
         assertThat(
                         IntStream.range(0, 4)
                                 .mapToObj(i -> cache.prefetch(download("ahead" + i, 200)))
                                 .toList())
-                .containsExactly(true, true, false, false);
+                .containsExactly(true, true, true, false);
 
-        CompletableFuture<String> wanted = read("wanted", 500);
+        CompletableFuture<String> wanted = read("wanted", 400);
         time.pass(10);
         assertThat(wanted).isCompleted();
     }

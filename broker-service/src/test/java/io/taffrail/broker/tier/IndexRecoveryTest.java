@@ -94,6 +94,24 @@ class IndexRecoveryTest {
     }
 
     @Test
+    void aLeaderThatDeletedRecordsBeforeTheyWereUploadedMovesTheStart() {
+        for (int i = 0; i < 10; i++) {
+            local.append(LogFixture.batch(1));
+        }
+        upload(second, 22);
+
+        assertThat(recover(second, 25)).isEqualTo(TierImage.empty(second.version() + 1, 25));
+    }
+
+    @Test
+    void aGapIsNotClosedIfAnIndexIsMissing() {
+        local.append(LogFixture.batch(5));
+        lose("index-00000000000000000020");
+
+        assertThatThrownBy(() -> recover(second, 25)).hasMessageContaining("is missing");
+    }
+
+    @Test
     void anIndexOfAnotherHistoryIsNotUsed() {
         var other = new TierImage(1, 0, 10, 0, new TierImage.Index(0, 99, 50), 1, 1, 1);
 

@@ -72,20 +72,6 @@ class RemoteLogTest {
     }
 
     @Test
-    void aSequentialReaderFindsItsNextBlocksInTheCache() throws IOException {
-        var store = new TierFixture(pagesOf(512), LARGE_POOL);
-        RemoteLog remote = store.upload(0, logOf(30));
-        store.read(remote, 0);
-        store.read(remote, 1);
-
-        for (int offset = 2; offset < 30; offset++) {
-            assertThat(remote.blockAt(offset, 30).extent().startOffset()).isEqualTo(offset);
-            store.time.pass(2);
-        }
-        assertThat(store.downloads).filteredOn(key -> key.contains("/records-")).hasSize(30);
-    }
-
-    @Test
     void aBatchMayBeLargerThanABlockAnObjectAndEveryPool() {
         var store = new TierFixture(new TierLimits(1_000, 2_000, Long.MAX_VALUE, 512, 1), 4_000);
         logOf(1);

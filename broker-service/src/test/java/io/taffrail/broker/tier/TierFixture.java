@@ -9,6 +9,7 @@ import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.objectstore.Listing;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The tiered storage of broker 1, with a bucket in memory that responds after 10 ms. */
@@ -32,6 +34,14 @@ final class TierFixture implements Bucket {
     final Map<NodeMemory.Use, SharedPool> pools = new EnumMap<>(NodeMemory.Use.class);
     final Tiering tiering;
     boolean hasController = true;
+    long uploadLimit = Long.MAX_VALUE;
+    long downloadLimit = Long.MAX_VALUE;
+
+    /** The bytes per second that uploads share. One that takes over 40 seconds fails. */
+    long uplink = Long.MAX_VALUE;
+
+    Predicate<String> rejectsPut = _ -> false;
+    private long uplinkFreeMs;
     MetadataImage image = MetadataImage.EMPTY.evolve(new MetadataEvent.ClusterCreated("c"), 1);
 
     TierFixture(TierLimits limits, long poolBytes) {
@@ -50,7 +60,9 @@ final class TierFixture implements Bucket {
                                 () -> image,
                                 () -> CompletableFuture.completedFuture(hasController),
                                 _ -> new CompletableFuture<>(),
-                                () -> INTERVAL_MS));
+                                () -> INTERVAL_MS,
+                                () -> uploadLimit,
+                                () -> downloadLimit));
     }
 
     RemotePartition partition(int number) {
@@ -88,7 +100,22 @@ final class TierFixture implements Bucket {
 
     @Override
     public CompletableFuture<Void> put(String key, byte[] bytes, int length) {
-        return later(() -> objects.put(key, Arrays.copyOf(bytes, length))).thenRun(() -> {});
+        long nowMs = time.stopwatchMs();
+        long sendingMs = Math.max(0, uplinkFreeMs - nowMs) + length * 1_000L / uplink;
+        uplinkFreeMs = nowMs + Math.min(sendingMs, 40_000);
+        boolean fails = sendingMs > 40_000 || rejectsPut.test(key);
+        var response = new CompletableFuture<Void>();
+        time.schedule(
+                10 + Math.min(sendingMs, 40_000),
+                () -> {
+                    if (fails) {
+                        response.completeExceptionally(new IOException("the upload fails"));
+                    } else {
+                        objects.put(key, Arrays.copyOf(bytes, length));
+                        response.complete(null);
+                    }
+                });
+        return response;
     }
 
     @Override

@@ -322,7 +322,7 @@ final class S3Store implements RandomAccessStore {
             }
             if (purpose == Purpose.TIERS && "AccessDenied".equals(code)) {
                 throw new StoreException(
-                        "%s responded with %s. Grant the permission %s.",
+                        "%s responded with %s. Grant the permission %s. With KMS encryption, also allow the use of the key.",
                         url(), status, permission);
             }
             if (PERMANENT.contains(e.statusCode())) {

@@ -53,6 +53,13 @@ public final class StoreLocation {
         return url.replaceFirst("/*$", "/");
     }
 
+    /** The {@link #folderUrl}, and the endpoint if there is one. */
+    public String address() {
+        return s3 == null || s3.endpoint() == null
+                ? folderUrl()
+                : folderUrl() + " at " + s3.endpoint();
+    }
+
     /**
      * Can wait for the source of credentials.
      *

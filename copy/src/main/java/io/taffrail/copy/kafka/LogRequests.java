@@ -160,7 +160,10 @@ public final class LogRequests {
                 data.divergingEpoch().endOffset(),
                 data.logStartOffset(),
                 data.lastStableOffset(),
-                data.highWatermark(),
+                // Records that are being downloaded must not be taken for a gap.
+                data.errorCode() == Errors.NONE.code() && ErrorDetail.of(data) != null
+                        ? -1
+                        : data.highWatermark(),
                 data.records() instanceof MemoryRecords records
                         ? records.buffer()
                         : ByteBuffer.allocate(0),

@@ -28,6 +28,7 @@ final class SimStore {
     private static final long LATE_MS_MAX = 4_000;
 
     private final Stage stage;
+    private final String url;
     private final Random random;
     private final NavigableMap<String, byte[]> objects = new TreeMap<>();
     private final Set<String> written = new HashSet<>();
@@ -38,8 +39,9 @@ final class SimStore {
     private Consumer<String> onDeleted = _ -> {};
     private IntConsumer onStep = _ -> {};
 
-    SimStore(Stage stage) {
+    SimStore(Stage stage, String url) {
         this.stage = stage;
+        this.url = url;
         this.random = new Random(stage.random.nextLong());
         this.pageNames = stage.anyOf(2, 7, 1_000);
     }
@@ -159,7 +161,7 @@ final class SimStore {
 
         @Override
         public String url() {
-            return "sim://bucket/";
+            return url;
         }
 
         private <T extends @Nullable Object> CompletableFuture<T> call(

@@ -17,5 +17,7 @@ public enum TierAction {
     /** A queue delivers the uploaded records. */
     QUEUE,
     /** Another cluster and a copy of this one use the same bucket. */
-    NEIGHBOURS
+    NEIGHBOURS,
+    /** The only replica restarts with the URL of a copy of the store. */
+    OTHER_STORE
 }

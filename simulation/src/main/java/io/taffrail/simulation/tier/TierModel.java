@@ -47,7 +47,6 @@ final class TierModel {
     private long endOffset;
     private long mayStartAt;
     private long mustStartAt;
-    private long gapEndOffset;
 
     TierModel(Stage stage, SimStore store, TopicImage topic, PartitionImage assigned) {
         this.stage = stage;
@@ -95,14 +94,6 @@ final class TierModel {
     /** The current leader must not return a record before this offset. */
     long mustStartAt() {
         return mustStartAt;
-    }
-
-    /**
-     * Known limit: a leader can have deleted records that its predecessor had begun to upload. They
-     * are reported as missing until the operator purges the partition up to this offset; or else 0.
-     */
-    long gapEndOffset() {
-        return gapEndOffset;
     }
 
     @Nullable Entry entry(long offset) {
@@ -182,6 +173,9 @@ final class TierModel {
                     id, endOffset, tier, next);
         }
         if (!next.isEmpty() && next.endOffset() > tier.endOffset()) {
+            if (next.index().leaderEpoch() < assigned.leaderEpoch()) {
+                throw new Violation("%s accepts the upload of a former leader: %s", this, next);
+            }
             stage.mark(TierPath.UPLOADED);
         }
         if (next.startOffset() > tier.startOffset()
@@ -190,7 +184,7 @@ final class TierModel {
             stage.mark(TierPath.RETENTION_APPLIED);
         }
         tier = next;
-        neededKeys = new StoredTier(store.objects(), folder, tier, gapEndOffset).keys();
+        neededKeys = new StoredTier(store.objects(), folder, tier).keys();
         if (neededKeys.stream().anyMatch(key -> key.contains("/page-"))) {
             stage.mark(TierPath.PAGE_WRITTEN);
         }
@@ -265,11 +259,6 @@ final class TierModel {
             expireBySize(view);
         }
         checkStart("leader " + brokerId, view.startOffset());
-        if (!view.tier().isEmpty()
-                && view.log().logStartOffset() > view.tier().endOffset()
-                && view.log().logStartOffset() <= mayStartAt) {
-            gapEndOffset = Math.max(gapEndOffset, view.log().logStartOffset());
-        }
     }
 
     private void checkNewLeader(int brokerId, @Nullable PartitionView before, PartitionView view) {

@@ -70,7 +70,10 @@ final class TierOperator {
         switch (action) {
             case PURGE -> purge(on);
             case PAUSE -> setForAWhile(TierConfigs.COPY_DISABLE, true);
-            case DISABLE -> setForAWhile(TierConfigs.ENABLE, false);
+            case DISABLE -> {
+                set(Map.of(TierConfigs.DELETE_ON_DISABLE, "true"));
+                setForAWhile(TierConfigs.ENABLE, false);
+            }
             case RECREATE_TOPIC -> {
                 // Rarely, so that a topic has time to fill.
                 if (stage.oneIn(3)) {
@@ -97,7 +100,7 @@ final class TierOperator {
                                     SimControllers.ID,
                                     stage.random.nextLong(2_500 * Stage.MS));
             // These are settings of the run.
-            case EXPIRE_BY_TIME, EXPIRE_BY_SIZE, QUEUE, NEIGHBOURS -> {}
+            case EXPIRE_BY_TIME, EXPIRE_BY_SIZE, QUEUE, NEIGHBOURS, OTHER_STORE -> {}
         }
     }
 
@@ -116,15 +119,6 @@ final class TierOperator {
                         ? in.endOffset()
                         : from + stage.random.nextLong((in.endOffset() - from) / 2 + 1);
         purge(in, offset);
-    }
-
-    /** Purges what the guide says, and returns whether no gap is left. */
-    boolean closeGap(TierModel in) {
-        long offset = Math.min(in.gapEndOffset(), in.endOffset());
-        if (offset > in.mustStartAt()) {
-            purge(in, offset);
-        }
-        return offset <= in.mustStartAt();
     }
 
     private void purge(TierModel in, long offset) {

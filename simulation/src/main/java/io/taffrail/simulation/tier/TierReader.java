@@ -182,8 +182,13 @@ final class TierReader {
 
     private void onFetched(Promise promise, FetchResponseData.PartitionData data) {
         TierModel in = promise.model;
-        if (position >= in.gapEndOffset()) {
-            requireIntact(in, data.errorCode(), data);
+        requireIntact(in, data.errorCode(), data);
+        if (data.errorCode() == Errors.NONE.code()
+                && ErrorDetail.of(data) != null
+                && data.highWatermark() <= position) {
+            throw new Violation(
+                    "%s reports the high watermark %d while it downloads offset %d",
+                    in, data.highWatermark(), position);
         }
         if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
             in.checkStart("a fetch", position + 1);

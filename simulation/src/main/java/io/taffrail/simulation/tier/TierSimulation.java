@@ -9,6 +9,7 @@ import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.TierConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -86,11 +87,13 @@ public final class TierSimulation {
         this.crashStep = crashStep;
         world = SimWorld.of(random, brokers, new ClusterChecker(brokers, 0, 1), false);
         stage = new Stage(world, random);
-        store = new SimStore(stage);
+        store = new SimStore(stage, "sim://bucket/");
         actions =
                 crashStep == NO_CRASH
                         ? Arrays.stream(TierAction.values())
-                                .filter(each -> stage.oneIn(each == TierAction.NEIGHBOURS ? 8 : 3))
+                                .filter(each ->
+                                        stage.oneIn(
+                                                each.compareTo(TierAction.NEIGHBOURS) >= 0 ? 8 : 3))
                                 .toList()
                         : List.of(TierAction.PURGE, TierAction.EXPIRE_BY_SIZE);
         faults =
@@ -110,8 +113,7 @@ public final class TierSimulation {
         poolBytes =
                 Map.of(
                         NodeMemory.Use.REMOTE_RECORDS,
-                        // A queue keeps each block for two seconds.
-                        actions.contains(TierAction.QUEUE) || stage.oneIn(2) ? 1 << 20 : 8 << 10,
+                        stage.oneIn(2) ? 1 << 20 : 8 << 10,
                         NodeMemory.Use.REMOTE_INDEXES,
                         stage.anyOf(48 << 10, 1 << 20),
                         NodeMemory.Use.UPLOADS,
@@ -154,6 +156,9 @@ public final class TierSimulation {
         readEverything();
         if (actions.contains(TierAction.QUEUE)) {
             drainQueue();
+        }
+        if (actions.contains(TierAction.OTHER_STORE)) {
+            useOtherStore();
         }
         if (actions.contains(TierAction.NEIGHBOURS)) {
             shareBucket();
@@ -279,9 +284,7 @@ public final class TierSimulation {
                 "the cluster to recover",
                 () -> {
                     existing.forEach(writers::endHangingTransactions);
-                    return writers.finish()
-                            && existing.stream()
-                                    .allMatch(each -> isInSync(each) && operator.closeGap(each));
+                    return writers.finish() && existing.stream().allMatch(this::isInSync);
                 });
     }
 
@@ -406,6 +409,34 @@ public final class TierSimulation {
         }
     }
 
+    /** An upload to the copy would commit a tier whose objects the cluster's store lacks. */
+    private void useOtherStore() {
+        SimBroker moved = stage.anyIn(world.brokers());
+        operator.set(Map.of(TopicConfigs.MIN_INSYNC_REPLICAS, "1"));
+        existing.forEach(each -> operator.reassign(each, List.of(moved.id())));
+        pass(200);
+        settle();
+        uploadEverything();
+        var copy = new SimStore(stage, "sim://copy/");
+        copy.objects().putAll(store.objects());
+        restartWith(moved, copy);
+        long endNs = nowNs() + 2_000 * MS;
+        work(() -> nowNs() < endNs);
+        settle();
+        restartWith(moved, store);
+        uploadEverything();
+        readEverything();
+    }
+
+    private void restartWith(SimBroker broker, SimStore next) {
+        broker.kill();
+        broker.useStore(
+                new SimTiering(process -> next.connect(broker.id(), process), limits, poolBytes));
+        broker.start();
+        await("the restart", broker::isServing);
+        settle();
+    }
+
     private void shareBucket() {
         var neighbours = new Neighbours(stage, store, this::equip);
         hasRival = true;
@@ -472,9 +503,7 @@ public final class TierSimulation {
                     if (each.rival() != null && !hasRival) {
                         throw new Violation("a false alarm: %s", each.rival());
                     }
-                    if (each.counters().unreadable() > 0
-                            && models.values().stream()
-                                    .allMatch(model -> model.gapEndOffset() == 0)) {
+                    if (each.counters().unreadable() > 0) {
                         throw new Violation(
                                 "a broker reports a missing or corrupt object: %s", existing);
                     }

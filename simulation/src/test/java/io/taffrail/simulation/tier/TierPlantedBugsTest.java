@@ -21,7 +21,11 @@ class TierPlantedBugsTest {
         "a leader that lacks uploaded records keeps its log, UNCLEAN_ELECTION, broker.partition.PartitionTier, reconcile, NOTHING",
         "a copy of the cluster deletes objects, NEIGHBOURS, broker.tier.BucketWatch, mayDelete, TRUE",
         "a deleted topic keeps its objects, RECREATE_TOPIC, broker.tier.DeletedTopics, sweep, NOTHING",
-        "a restarted broker is a rival, , broker.tier.BucketWatch, isRenewed, TRUE",
+        "a restarted broker is a rival, , broker.tier.MarkReview, isRenewed, TRUE",
+        "a broker uploads to another store, OTHER_STORE, broker.tier.Tiering, uploadObstacle, NOTHING",
+        "the upload of a former leader is accepted, STALL_COMMITS, controller.decide.TierRules, isFromLeader, TRUE",
+        "a failed object is committed, , broker.tier.Upload, keepStored, COMPLETED",
+        "the index of a partial upload covers all of it, , broker.tier.Upload, rewind, COMPLETED",
     })
     void isFound(
             String what,

@@ -5,7 +5,7 @@ import io.taffrail.broker.queue.QueueFetch;
 import io.taffrail.broker.queue.Queues;
 import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.broker.queue.state.WorkerLocks;
-import io.taffrail.broker.tier.Block;
+import io.taffrail.kernel.disk.SharedChannel;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.api.WireIds;
@@ -20,6 +20,8 @@ import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.QueueResult;
 import io.taffrail.protocol.wire.RegionRecords;
 import io.taffrail.protocol.wire.WorkerSession;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -366,14 +368,15 @@ final class ShareFetchHandler implements ApiHandler {
     private static void setDelivery(PartitionData data, QueueDelivery delivery) {
         List<BaseRecords> records = new ArrayList<>();
         for (var region : delivery.regions()) {
-            records.add(
-                    region.file() instanceof Block block
-                            ? MemoryRecords.readableRecords(
-                                    block.bytes(region.position(), region.sizeBytes()))
-                            : new RegionRecords(
-                                    Objects.requireNonNull(region.file().channelOrNull()),
-                                    region.position(),
-                                    region.sizeBytes()));
+            SharedChannel channel = region.file().channelOrNull();
+            try {
+                records.add(
+                        channel != null
+                                ? new RegionRecords(channel, region.position(), region.sizeBytes())
+                                : MemoryRecords.readableRecords(region.read()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
         data.setRecords(new JoinedRecords(records));
         for (var range : delivery.acquired().ranges()) {

@@ -270,9 +270,14 @@ final class Appender {
                 || isOld(active.firstTimestamp(), batchTimestamp, nowMs - usedSinceMs);
     }
 
-    /** Uses the record timestamps, or the clock if the first record has none. */
+    /**
+     * Uses the record timestamps, or the clock if the first record has none or the log is tiered.
+     */
     private boolean isOld(long firstTimestamp, long timestamp, long usedForMs) {
-        long ageMs = firstTimestamp >= 0 ? timestamp - firstTimestamp : usedForMs;
+        long ageMs =
+                firstTimestamp >= 0 && state.config().tier() == null
+                        ? timestamp - firstTimestamp
+                        : usedForMs;
         return ageMs > state.config().rollMs(jitterSeed);
     }
 
@@ -423,7 +428,7 @@ final class Appender {
                         ErrorCode.KAFKA_STORAGE_ERROR,
                         "the disk of "
                                 + state.directory
-                                + " is full: free some space, or reduce retention; writes resume automatically when space is"
+                                + " is full: free some space (docs/guides/recovery.md); writes resume automatically when space is"
                                 + " available ("
                                 + e.getMessage()
                                 + ")"));

@@ -23,6 +23,9 @@ final class LogTrim {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogTrim.class);
 
+    /** A short disk makes a tiered log upload its active segment from this size on. */
+    private static final long SCARCE_ROLL_BYTES = 1 << 20;
+
     private final LogState state;
     private final RetiredSegments retired;
 
@@ -49,12 +52,15 @@ final class LogTrim {
      */
     boolean retain(long highWatermark, long nowMs) throws IOException {
         boolean hasRolled =
-                ((state.disk.volume().space().isScarce() && freesSpaceWhenRolled())
-                                || awaitsUpload(highWatermark, nowMs))
+                ((isScarce() && freesSpaceWhenRolled()) || awaitsUpload(highWatermark, nowMs))
                         && roll();
         int count =
                 Retention.segmentsToDelete(
-                        ages(), state.logStartOffset(), highWatermark, state.config(), nowMs);
+                        localAges(),
+                        state.logStartOffset(),
+                        highWatermark,
+                        localLimits(nowMs),
+                        nowMs);
         if (count == state.segments.size() && !roll()) {
             count--;
         }
@@ -64,6 +70,29 @@ final class LogTrim {
             state.startAt(expiredUpToOffset);
         }
         return hasRolled || count > 0;
+    }
+
+    /** On a short disk, a tiered log keeps nothing that is uploaded. */
+    private Retention.Limits localLimits(long nowMs) {
+        return state.config().tier() != null && isScarce()
+                ? new Retention.Limits(-1, 0)
+                : Retention.Limits.local(state.config(), nowMs);
+    }
+
+    private boolean isScarce() {
+        return state.disk.volume().space().isScarce();
+    }
+
+    /** The end of the closed segments that are due for upload, or 0. */
+    long uploadEndOffset(long startOffset, long nowMs) throws IOException {
+        TierSettings tier = state.config().tier();
+        if (tier == null || tier.isPaused() || state.segments.size() == 1) {
+            return 0;
+        }
+        List<SegmentAge> segments = localAges();
+        var lag = new Retention.Limits(tier.lagMs(), isScarce() ? 0 : tier.lagBytes());
+        int count = Retention.segmentsToDelete(segments, startOffset, Long.MAX_VALUE, lag, nowMs);
+        return count == 0 ? 0 : segments.get(Math.min(count, segments.size() - 1) - 1).endOffset();
     }
 
     /**
@@ -77,8 +106,12 @@ final class LogTrim {
                 && !tier.isPaused()
                 && active.sizeBytes() > 0
                 && (state.segments.size() == 1 || active.baseOffset() <= uploadedOffset)
-                && Retention.Limits.local(state.config(), nowMs)
-                        .expires(activeSinceMs(nowMs), active.sizeBytes(), nowMs);
+                && ((isScarce() && active.sizeBytes() >= SCARCE_ROLL_BYTES)
+                        || Retention.Limits.local(state.config(), nowMs)
+                                .expires(
+                                        Math.min(active.usedSinceMs(nowMs), active.writtenMs()),
+                                        active.sizeBytes(),
+                                        nowMs));
     }
 
     private boolean freesSpaceWhenRolled() {
@@ -113,13 +146,36 @@ final class LogTrim {
         return active.firstTimestamp() >= 0 ? Math.min(sinceMs, active.firstTimestamp()) : sinceMs;
     }
 
+    /** By the records' timestamps. */
     List<SegmentAge> ages() throws IOException {
+        return ages(Segment::newestMs);
+    }
+
+    /**
+     * The clock decides what a tiered log keeps on disk. The closed segments of a restore or a
+     * mirror can be older, or its history would have to fit on the disk.
+     */
+    private List<SegmentAge> localAges() throws IOException {
+        if (state.config().tier() == null) {
+            return ages();
+        }
+        return ages(segment ->
+                state.config().isCopy() && segment != state.active()
+                        ? Math.min(segment.writtenMs(), segment.newestMs())
+                        : segment.writtenMs());
+    }
+
+    private interface Age {
+        long newestMs(Segment segment) throws IOException;
+    }
+
+    private List<SegmentAge> ages(Age age) throws IOException {
         var ages = new ArrayList<SegmentAge>(state.segments.size());
         for (int i = 0; i < state.segments.size(); i++) {
             Segment segment = state.segments.get(i);
             boolean isActive = segment == state.active();
             long end = isActive ? state.endOffset() : state.segments.get(i + 1).baseOffset();
-            long newestMs = segment.sizeBytes() == 0 ? 0 : segment.newestMs();
+            long newestMs = segment.sizeBytes() == 0 ? 0 : age.newestMs(segment);
             ages.add(new SegmentAge(end, segment.sizeBytes(), newestMs));
         }
         return ages;

@@ -319,6 +319,11 @@ public final class PartitionLog {
         return trim.ages();
     }
 
+    /** The end of the closed segments after that offset that are due for upload, or 0. */
+    public long uploadEndOffset(long startOffset, long nowMs) throws IOException {
+        return trim.uploadEndOffset(startOffset, nowMs);
+    }
+
     /**
      * Advances the log start offset. Whole segments before it are deleted by the next retention
      * run.

@@ -7,7 +7,7 @@ import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.segment.VerifiedRange;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
@@ -101,7 +101,7 @@ public final class AbortedCheck {
         try {
             while ((next < toOffset || !open.isEmpty() && open.firstEntry().getValue() < toOffset)
                     && view.read(next, READ_BYTES, Long.MAX_VALUE, true) instanceof LogSlice slice
-                    && slice.file() instanceof AppendFile file) {
+                    && slice.file() instanceof ReadableFile file) {
                 var scanner =
                         new BatchScanner(
                                 file, slice.position(), slice.position() + slice.sizeInBytes(), 0);

@@ -1,7 +1,7 @@
 package io.taffrail.broker.storage.read;
 
 import io.taffrail.broker.storage.DamagedLogException;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -22,7 +22,7 @@ public final class BatchTimestampSearch {
 
     /** The batch's first record with at least that timestamp and offset, or null. */
     public static @Nullable TimestampOffset firstNotOlder(
-            AppendFile file, long position, BatchHeader header, long timestamp, long fromOffset)
+            ReadableFile file, long position, BatchHeader header, long timestamp, long fromOffset)
             throws IOException {
         int leaderEpoch = header.partitionLeaderEpoch();
         long baseOffset = header.baseOffset();
@@ -43,7 +43,7 @@ public final class BatchTimestampSearch {
 
     /** The largest timestamp of the batch's records from that offset on, or -1. */
     public static long largestFrom(
-            AppendFile file, long position, BatchHeader header, long fromOffset)
+            ReadableFile file, long position, BatchHeader header, long fromOffset)
             throws IOException {
         long baseOffset = header.baseOffset();
         ByteBuffer batch = readBatch(file, position, header.sizeInBytes(), baseOffset);
@@ -64,7 +64,7 @@ public final class BatchTimestampSearch {
     }
 
     private static ByteBuffer readBatch(
-            AppendFile file, long position, int sizeBytes, long baseOffset) throws IOException {
+            ReadableFile file, long position, int sizeBytes, long baseOffset) throws IOException {
         var batch = ByteBuffer.allocate(sizeBytes);
         file.read(batch, position);
         batch.flip();

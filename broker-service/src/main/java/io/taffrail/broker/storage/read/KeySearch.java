@@ -2,7 +2,7 @@ package io.taffrail.broker.storage.read;
 
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -46,7 +46,7 @@ public final class KeySearch {
                                     instanceof LogSlice read
                             ? read
                             : LogSlice.empty(found.nextOffset());
-            AppendFile file = slice.file();
+            ReadableFile file = slice.file();
             if (file == null || slice.isEmpty()) {
                 return found;
             }
@@ -57,7 +57,7 @@ public final class KeySearch {
     }
 
     private static Found search(
-            AppendFile file, LogSlice slice, ByteBuffer key, AbortedBatches aborted, Found before)
+            ReadableFile file, LogSlice slice, ByteBuffer key, AbortedBatches aborted, Found before)
             throws IOException {
         ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
         file.read(batches, slice.position());

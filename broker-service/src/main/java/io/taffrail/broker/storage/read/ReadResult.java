@@ -1,6 +1,6 @@
 package io.taffrail.broker.storage.read;
 
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import org.jspecify.annotations.Nullable;
 
 /** The result of reading a log. */
@@ -18,7 +18,7 @@ public sealed interface ReadResult {
      *     if the next segment also has records to read
      */
     record LogSlice(
-            @Nullable AppendFile file,
+            @Nullable ReadableFile file,
             long position,
             int sizeInBytes,
             long firstBatchBaseOffset,

@@ -2,6 +2,7 @@ package io.taffrail.broker.storage.read;
 
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
+import io.taffrail.kernel.disk.ReadableFile;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ public interface ReadableLog {
      */
     ReadResult readRecords(long startOffset, int maxBytes, long upToOffset, boolean minOneBatch)
             throws IOException;
+
+    /** Tells the log that a reader of {@link #read} has come to that position of its file. */
+    default void onReached(ReadableFile file, long position) {}
 
     /**
      * The aborted transactions with records in a result of {@link #read}, and possibly some with

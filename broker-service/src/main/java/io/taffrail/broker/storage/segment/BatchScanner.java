@@ -1,7 +1,7 @@
 package io.taffrail.broker.storage.segment;
 
 import io.taffrail.broker.storage.DamagedLogException;
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
@@ -17,7 +17,7 @@ public final class BatchScanner {
 
     private static final int CHUNK_BYTES = 4096;
 
-    private final AppendFile file;
+    private final ReadableFile file;
     private final long endPosition;
     private final BatchHeader header = new BatchHeader();
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
@@ -31,7 +31,7 @@ public final class BatchScanner {
     /**
      * @param offsetMin no batch from here on may start before this offset
      */
-    public BatchScanner(AppendFile file, long startPosition, long endPosition, long offsetMin) {
+    public BatchScanner(ReadableFile file, long startPosition, long endPosition, long offsetMin) {
         this.file = file;
         this.endPosition = endPosition;
         this.nextPosition = startPosition;

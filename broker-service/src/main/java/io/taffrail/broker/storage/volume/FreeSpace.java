@@ -161,7 +161,7 @@ public final class FreeSpace {
         if (isLow.getAndSet(isLowNow) != isLowNow) {
             if (isLowNow) {
                 LOG.error(
-                        "the disk of {} is full: writes are rejected until space is available; delete a topic, reduce its retention, or free some space ({})",
+                        "the disk of {} is full: writes are rejected until space is available; free some space as docs/guides/recovery.md describes ({})",
                         directories(),
                         rejection(freeBytes).getMessage());
             } else {

@@ -3,11 +3,9 @@ package io.taffrail.kernel.disk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /** A file that grows at its end. One thread appends and truncates; any thread reads and syncs. */
-public interface AppendFile extends Closeable {
+public interface AppendFile extends ReadableFile, Closeable {
 
     /** The unit of {@link #overwriteDurably}. */
     int BLOCK_BYTES = 4096;
@@ -18,8 +16,6 @@ public interface AppendFile extends Closeable {
                 .alignedSlice(BLOCK_BYTES)
                 .slice(0, bytes);
     }
-
-    Path path();
 
     /**
      * Appends all remaining bytes of the first {@code count} buffers, in one system call where
@@ -46,14 +42,6 @@ public interface AppendFile extends Closeable {
 
     /** Closes the additional descriptor that {@link #appendUncached} may have opened. */
     default void closeUncached() throws IOException {}
-
-    /**
-     * Fills the buffer from the position on.
-     *
-     * @return the number of bytes read, which is less than requested only at the end of the file; 0
-     *     beyond it
-     */
-    int read(ByteBuffer target, long position) throws IOException;
 
     /**
      * Overwrites existing bytes with the buffer's remaining bytes. In a log, only damaged batches
@@ -84,7 +72,4 @@ public interface AppendFile extends Closeable {
     void sync() throws IOException;
 
     long size() throws IOException;
-
-    /** The channel for zero-copy transfers, or null if there is no real file. */
-    @Nullable SharedChannel channelOrNull();
 }

@@ -4,6 +4,7 @@ import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.kernel.runtime.TimedExecutor;
@@ -71,7 +72,7 @@ public final class ControllerLink implements AutoCloseable {
     private BooleanSupplier wantsFence = () -> false;
     private Runnable onUnfenced = () -> {};
     private final Map<String, String> settings = new TreeMap<>();
-    private boolean hasDeclared;
+    private int declared;
     private int attempt;
     private final RetryNotices notices = new RetryNotices();
     private volatile Phase phase = Phase.UNREGISTERED;
@@ -147,13 +148,21 @@ public final class ControllerLink implements AutoCloseable {
         loop.execute(() -> settings.putAll(ClusterSettings.declaredIn(properties)));
     }
 
-    /** Declares that this broker has an object store. Call before {@link #register}. */
-    public void declareStore() {
-        loop.execute(() -> settings.put(TierConfigs.DECLARED, "true"));
+    /** Declares the address of this broker's object store. Call before {@link #register}. */
+    public void declareStore(String address) {
+        loop.execute(() ->
+                settings.putAll(Map.of(TierConfigs.DECLARED, "true", TierConfigs.URL, address)));
     }
 
-    private boolean mustDeclare() {
-        return !settings.isEmpty() && ClusterSettings.areSupported(image());
+    /** How many of the settings the controllers record at the current rules level. */
+    private int declarable() {
+        if (!ClusterSettings.areSupported(image())) {
+            return 0;
+        }
+        boolean omitsStore =
+                settings.containsKey(TierConfigs.URL)
+                        && image().featureLevel(RulesLevels.FEATURE) < RulesLevels.TIER_RULES;
+        return settings.size() - (omitsStore ? 1 : 0);
     }
 
     /**
@@ -348,7 +357,7 @@ public final class ControllerLink implements AutoCloseable {
         var request =
                 RegistrationMessages.request(
                         config, image().clusterId(), logDirectories, nodeEpoch);
-        hasDeclared = mustDeclare();
+        declared = declarable();
         if (!settings.isEmpty()) {
             // Sent even below the required rules level, which may have risen since. Older
             // controllers ignore it.
@@ -475,7 +484,7 @@ public final class ControllerLink implements AutoCloseable {
             onUnfenced.run();
             ready.complete(null);
         }
-        if (mustDeclare() != hasDeclared && !isLeaving) {
+        if (declarable() != declared && !isLeaving) {
             // The rules level has changed. A repeated registration keeps its epoch.
             register();
             return;

@@ -180,7 +180,7 @@ final class RebalanceDraft {
                                         scope == Scope.DECOMMISSION
                                                 ? " To continue with fewer replicas, use `taffrail broker decommission --reduce-replicas`."
                                                 : "")
-                        : "No broker in a suitable rack has space for the %d bytes of partition %s%s. Add disk space or a broker, or reduce retention."
+                        : "No broker in a suitable rack has space for the %d bytes of partition %s%s. Add disk space or a broker."
                                 .formatted(first.bytes(), first.name(), more(plan.unplaced())));
     }
 

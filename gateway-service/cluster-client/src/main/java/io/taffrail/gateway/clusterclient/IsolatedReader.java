@@ -50,6 +50,12 @@ record IsolatedReader(PartitionReader reader, Isolation isolation) implements Pa
     }
 
     @Override
+    public CompletableFuture<CallResult<Long>> estimatedTime(
+            TopicPartition partition, long offset) {
+        return reader.estimatedTime(partition, offset);
+    }
+
+    @Override
     public PartitionReader of(Isolation other) {
         return other == isolation ? this : reader.of(other);
     }

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.clusterclient;
 
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Sleeper;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -23,6 +24,9 @@ public interface PartitionReader {
 
     /** Kafka's timestamp for requesting the first offset on the leader's disk. */
     long EARLIEST_LOCAL = -4;
+
+    /** A wait for {@link #fetch} with which the leader does not even start a download. */
+    int NO_DOWNLOAD = -1;
 
     /**
      * Waits up to {@code maxWaitMs} for data at the offset, and reads whole batches, starting with
@@ -74,6 +78,16 @@ public interface PartitionReader {
     default CompletableFuture<Map<TopicPartition, CallResult<Long>>> estimatedOffsets(
             Collection<TopicPartition> partitions, long timestampMs) {
         return offsets(partitions, timestampMs);
+    }
+
+    /**
+     * The largest timestamp in the block of an uploaded offset, or -1, without a download of
+     * records. It fails with UNSUPPORTED_VERSION if the brokers cannot tell.
+     */
+    default CompletableFuture<CallResult<Long>> estimatedTime(
+            TopicPartition partition, long offset) {
+        return CompletableFuture.completedFuture(
+                CallResult.failure(ErrorCode.UNSUPPORTED_VERSION, "the brokers estimate no times"));
     }
 
     private static CompletableFuture<Map<TopicPartition, CallResult<Long>>> ofEach(

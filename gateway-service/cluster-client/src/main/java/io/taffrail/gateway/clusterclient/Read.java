@@ -5,6 +5,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -116,6 +117,11 @@ public sealed interface Read {
     /** Whether the broker is still downloading the records, or its storage is failing. */
     static boolean isOfStorage(Rejection why) {
         return why.reason() == ErrorCode.KAFKA_STORAGE_ERROR;
+    }
+
+    /** Whether the records are on their way from a store that has not failed. */
+    static boolean isDownloading(Rejection why) {
+        return isOfStorage(why) && why.message().endsWith(DownloadTurns.PENDING);
     }
 
     static Rejection corrupt(CorruptBatchException e) {

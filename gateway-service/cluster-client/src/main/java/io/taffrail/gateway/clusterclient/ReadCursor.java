@@ -19,6 +19,9 @@ public final class ReadCursor {
     /** About four seconds in total, which covers a leader election. */
     private static final int ATTEMPTS_MAX = 12;
 
+    /** Also how long it takes to notice that a download has failed. */
+    private static final int DOWNLOAD_POLL_MS = 500;
+
     private final PartitionReader reader;
     private final TopicPartition partition;
     private long position;
@@ -86,6 +89,20 @@ public final class ReadCursor {
                         read instanceof Read.NotAvailable(Rejection why) && Read.isOfStorage(why)
                                 ? read(maxBytes, downloadMs)
                                 : CompletableFuture.completedFuture(read));
+    }
+
+    /**
+     * Lets the leader download the records at the position, for as long as that takes.
+     *
+     * @return whether a read has a result now; false if the store or the leader is unavailable
+     */
+    public CompletableFuture<Boolean> download() {
+        return read(1, DOWNLOAD_POLL_MS)
+                .thenCompose(read ->
+                        read instanceof Read.NotAvailable(Rejection why) && Read.isDownloading(why)
+                                ? download()
+                                : CompletableFuture.completedFuture(
+                                        !(read instanceof Read.NotAvailable)));
     }
 
     private CompletableFuture<Read> skipDeleted(Read read) {

@@ -11,6 +11,7 @@ import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Turns;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,6 +66,7 @@ final class PullReader {
 
     private final AtomicLong keepableBytes = new AtomicLong();
     private final Turns turns = new Turns();
+    private final DownloadTurns<TopicPartition> downloads;
 
     /**
      * A fetch that is in flight or whose result is not used yet. The result is empty if its records
@@ -82,6 +84,7 @@ final class PullReader {
         this.reader = reader;
         this.wake = wake;
         this.nanoTime = nanoTime;
+        this.downloads = new DownloadTurns<>(() -> nanoTime.getAsLong() / 1_000_000);
     }
 
     /**
@@ -100,13 +103,14 @@ final class PullReader {
                     return position == null || position != known.getValue().position();
                 });
         stalled.keySet().retainAll(positions.keySet());
+        downloads.retain(positions::containsKey);
         long nowNs = nanoTime.getAsLong();
         quietSinceNs.values().removeIf(sinceNs -> nowNs - sinceNs >= RETRY_NS);
         keepableBytes.set(KEPT_BYTES_MAX);
         List<Probe> prompt = new ArrayList<>();
         positions.forEach((partition, position) -> {
-            if (!probes.containsKey(partition) && !quietSinceNs.containsKey(partition)) {
-                prompt.add(probe(partition, position, 0));
+            if (needsProbe(partition, position)) {
+                prompt.add(probe(partition, position, PartitionReader.NO_DOWNLOAD));
             }
         });
         awaitPrompt(prompt);
@@ -120,6 +124,12 @@ final class PullReader {
                 read(partition, probe, accumulator, onOutOfRange);
             }
         }
+    }
+
+    private boolean needsProbe(TopicPartition partition, long position) {
+        return !probes.containsKey(partition)
+                && !quietSinceNs.containsKey(partition)
+                && !downloads.isAwaited(partition, position);
     }
 
     private Probe probe(TopicPartition partition, long position, int waitMs) {
@@ -179,21 +189,40 @@ final class PullReader {
             PullAccumulator accumulator,
             Consumer<TopicPartition> onOutOfRange) {
         Optional<Read> probed = probe.result().join();
+        long[] position = {probe.position()};
+        long bytesBefore = accumulator.bytes();
         Rejection failure =
                 gather(
                         partition,
                         probe.position(),
                         Long.MAX_VALUE,
                         accumulator,
-                        cursor ->
-                                probed.filter(_ -> cursor.position() == probe.position())
-                                        .orElseGet(() -> cursor.read(FETCH_BYTES, 0).join()));
+                        cursor -> {
+                            position[0] = cursor.position();
+                            return probed.filter(_ -> cursor.position() == probe.position())
+                                    .orElseGet(() ->
+                                            cursor.read(FETCH_BYTES, PartitionReader.NO_DOWNLOAD)
+                                                    .join());
+                        });
         stalled.remove(partition);
+        if (accumulator.bytes() > bytesBefore || accumulator.isFull()) {
+            downloads.onRead(partition, accumulator.bytes() - bytesBefore);
+        } else if (failure == null || !Read.isOfStorage(failure)) {
+            downloads.onIdle(partition);
+        }
         if (failure == null) {
             return;
         }
         if (Read.isOfStorage(failure)) {
             stalled.put(partition, failure);
+            downloads.onMissed(
+                    partition,
+                    position[0],
+                    new ReadCursor(reader, partition, position[0])::download,
+                    wake::release);
+            if (Read.isDownloading(failure)) {
+                return;
+            }
         }
         if (failure.reason() == ErrorCode.OFFSET_OUT_OF_RANGE) {
             onOutOfRange.accept(partition);
@@ -272,12 +301,17 @@ final class PullReader {
     void await(Map<TopicPartition, Long> positions, long waitMs) throws InterruptedException {
         int longMs = (int) Math.min(waitMs, LONG_WAIT_MS_MAX);
         positions.forEach((partition, position) -> {
-            if (!probes.containsKey(partition) && !quietSinceNs.containsKey(partition)) {
+            // A waiting fetch would start a download out of turn.
+            if (needsProbe(partition, position) && !stalled.containsKey(partition)) {
                 probe(partition, position, longMs).result().thenRun(wake::release);
             }
         });
         long limitMs =
-                Math.min(waitMs, quietSinceNs.isEmpty() ? ACCESS_CHECK_MS : RETRY_NS / 1_000_000);
+                Math.min(
+                        waitMs,
+                        quietSinceNs.isEmpty() && stalled.isEmpty()
+                                ? ACCESS_CHECK_MS
+                                : RETRY_NS / 1_000_000);
         wake.tryAcquire(limitMs, TimeUnit.MILLISECONDS);
     }
 }

@@ -52,6 +52,12 @@ public final class FirstUnread {
 
     private static final int DOWNLOAD_MS = 10_000;
 
+    /**
+     * So few offsets may be only markers and aborted records, which a download must show. For more,
+     * it would double the downloads of a group that replays a topic.
+     */
+    private static final long DOWNLOADED_OFFSETS_MAX = 16;
+
     /** How long a lookup waits for its downloads. They continue, and serve the next lookup. */
     private static final long DOWNLOADS_AWAITED_MS = 750;
 
@@ -138,7 +144,7 @@ public final class FirstUnread {
         }
         var awaited = new CompletableFuture<Boolean>();
         var _ =
-                drainAll(due, CONCURRENT_DOWNLOADS, this::download, results)
+                drainAll(due, CONCURRENT_DOWNLOADS, this::estimate, results)
                         .whenComplete((_, _) -> {
                             isDownloading.set(false);
                             awaited.complete(true);
@@ -170,6 +176,23 @@ public final class FirstUnread {
                     results.put(search.range, store(search.key, found));
                     return drain(due, read, results);
                 });
+    }
+
+    private CompletableFuture<Found> estimate(Search search) {
+        long offset = search.known.offset;
+        if (search.range.endOffset - offset <= DOWNLOADED_OFFSETS_MAX) {
+            return download(search);
+        }
+        return reader.estimatedTime(search.range.partition, offset)
+                .thenCompose(time ->
+                        time.fold(
+                                ms ->
+                                        CompletableFuture.completedFuture(
+                                                new Found(offset, true, ms < 0 ? null : ms)),
+                                why ->
+                                        Read.isRetriable(why)
+                                                ? CompletableFuture.completedFuture(search.known)
+                                                : download(search)));
     }
 
     /** Waits for the download. The broker may have evicted it before the next round. */

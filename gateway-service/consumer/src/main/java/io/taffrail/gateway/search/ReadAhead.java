@@ -26,6 +26,9 @@ final class ReadAhead {
 
     private static final int AHEAD_MAX = 4;
 
+    /** Short, so that the search can be stopped while it waits. */
+    private static final int DOWNLOAD_MS = 250;
+
     private final PartitionReader reader;
     private final MemoryBudget memory;
     private final Deque<Cursor> idle = new ArrayDeque<>();
@@ -89,7 +92,7 @@ final class ReadAhead {
                         cursor,
                         new ReadCursor(reader, cursor.partition(), cursor.fetchOffset())
                                 .skippingDeleted()
-                                .read(FETCH_BYTES, 0),
+                                .readStored(FETCH_BYTES, DOWNLOAD_MS),
                         room));
     }
 

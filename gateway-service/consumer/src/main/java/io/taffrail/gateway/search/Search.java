@@ -148,6 +148,12 @@ public final class Search implements AutoCloseable {
                                                 + " cannot serve offset "
                                                 + cursor.position()
                                                 + " yet: retry"));
+                // The download ends with records, or with a failure of the store.
+                case Read.NotAvailable(Rejection why) when Read.isDownloading(why) -> {
+                    cursor.setFailing(false);
+                    ahead.requeue(cursor);
+                    yield null;
+                }
                 case Read.NotAvailable(Rejection why) -> retry(cursor, why);
                 // The log was truncated below the position.
                 case Read.OutOfRange _ -> {

@@ -44,7 +44,10 @@ public final class ChunkReader {
         return known.cached(encoding) == null ? null : known;
     }
 
-    /** Returns a chunk that contains an offset which the log is known to have. */
+    /**
+     * Returns a chunk that contains an offset which the log is known to have. It starts no
+     * download.
+     */
     CallResult<FetchedChunk> covering(TopicPartition partition, long offset, int fetchBytes) {
         FetchedChunk known = last.get();
         if (known != null && known.covers(partition, offset)) {
@@ -53,7 +56,10 @@ public final class ChunkReader {
         return read(
                         partition,
                         offset,
-                        cursor -> cursor.knowingEnd(offset + 1).read(fetchBytes, 0).join())
+                        cursor ->
+                                cursor.knowingEnd(offset + 1)
+                                        .read(fetchBytes, PartitionReader.NO_DOWNLOAD)
+                                        .join())
                 .map(Optional::orElseThrow);
     }
 

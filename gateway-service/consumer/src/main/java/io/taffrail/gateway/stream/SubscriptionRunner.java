@@ -9,16 +9,17 @@ import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.stream.Subscription.Cursor;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 public final class SubscriptionRunner {
 
     private static final long IDLE_NS = 1_000_000_000L;
-    private static final int DOWNLOAD_MS = 5_000;
 
     private final SharedFetches fetches;
     private final ClusterMetadata metadata;
@@ -50,8 +50,7 @@ public final class SubscriptionRunner {
     private final JoinedFetches joined;
     private final Turns turns = new Turns();
 
-    /** The positions whose records a leader is downloading. Other threads remove them. */
-    private final Map<TopicPartition, Long> downloading = new ConcurrentHashMap<>();
+    private final DownloadTurns<TopicPartition> downloads;
 
     private final LongSupplier nanoTime;
     private volatile boolean isStopped;
@@ -81,6 +80,7 @@ public final class SubscriptionRunner {
         this.subscription = subscription;
         this.sink = sink;
         this.nanoTime = nanoTime;
+        this.downloads = new DownloadTurns<>(() -> nanoTime.getAsLong() / 1_000_000);
         this.joined = new JoinedFetches(fetches, options.isolation(), wakeup);
         this.sender =
                 new SubscriptionSender(
@@ -249,6 +249,11 @@ public final class SubscriptionRunner {
         }
         if (subscription.takeRemovals()) {
             joined.leave(Cursor::isRemoved);
+            downloads.retain(
+                    subscription.cursors().stream()
+                                    .map(Cursor::partition)
+                                    .collect(Collectors.toSet())
+                            ::contains);
         }
     }
 
@@ -308,6 +313,7 @@ public final class SubscriptionRunner {
         }
         if (ring.serves(position)) {
             subscription.joined(cursor);
+            downloads.onIdle(cursor.partition());
             return send(cursor, ring.covering(position));
         }
         if (position < ring.startOffset() && subscription.fellBehind(cursor)) {
@@ -326,7 +332,19 @@ public final class SubscriptionRunner {
             }
         }
         FetchedChunk encoded = catchUpReader.encoded(cursor, options.encoding());
-        return encoded == null ? sendCatchUp(cursor) : send(cursor, encoded);
+        if (encoded == null) {
+            return sendCatchUp(cursor);
+        }
+        send(cursor, encoded);
+        onCaughtUpFrom(position, cursor, encoded);
+        return true;
+    }
+
+    /** A slow receiver takes a chunk in several parts. */
+    private void onCaughtUpFrom(long position, Cursor cursor, FetchedChunk chunk) {
+        long offsets = Math.max(1, chunk.nextOffset() - chunk.firstOffset());
+        long sent = Math.clamp(cursor.position() - position, 0, offsets);
+        downloads.onRead(cursor.partition(), Math.ceilDiv(chunk.weightBytes() * sent, offsets));
     }
 
     /**
@@ -334,7 +352,7 @@ public final class SubscriptionRunner {
      * own chunk at a time, so nothing that could block on a receiver is sent meanwhile.
      */
     private boolean sendCatchUp(Cursor cursor) throws IOException {
-        if (downloading.getOrDefault(cursor.partition(), -1L) == cursor.position()) {
+        if (downloads.isAwaited(cursor.partition(), cursor.position())) {
             mustRetry = true;
             return false;
         }
@@ -345,7 +363,9 @@ public final class SubscriptionRunner {
                     cursor.partition(), cursor.position(), fetches.limits().fetchBytes())) {
                 case CallResult.Success<FetchedChunk>(FetchedChunk chunk) -> {
                     if (!endsWithTopic(cursor)) {
+                        long position = cursor.position();
                         sender.send(cursor, chunk);
+                        onCaughtUpFrom(position, cursor, chunk);
                     }
                     return true;
                 }
@@ -364,31 +384,23 @@ public final class SubscriptionRunner {
         if (endsWithTopic(cursor)) {
             return;
         }
+        if (Read.isOfStorage(rejection)) {
+            var at =
+                    new ReadCursor(
+                            fetches.reader(options.isolation()),
+                            cursor.partition(),
+                            cursor.position());
+            // The other partitions continue meanwhile, and no read permit is held.
+            downloads.onMissed(cursor.partition(), cursor.position(), at::download, wakeup::signal);
+        } else {
+            downloads.onIdle(cursor.partition());
+        }
         switch (Read.failure(rejection)) {
             case Read.OutOfRange _ -> reset(cursor, rejection);
             case Read.Failed _ -> end(rejection);
             // The next tick retries.
-            case Read.NotAvailable _ -> {
-                mustRetry = true;
-                if (Read.isOfStorage(rejection)) {
-                    wakeAfterDownload(cursor.partition(), cursor.position());
-                }
-            }
+            case Read.NotAvailable _ -> mustRetry = true;
         }
-    }
-
-    /** The other partitions continue meanwhile, and no read permit is held. */
-    private void wakeAfterDownload(TopicPartition partition, long position) {
-        downloading.put(partition, position);
-        var _ =
-                new ReadCursor(fetches.reader(options.isolation()), partition, position)
-                        .read(1, DOWNLOAD_MS)
-                        .whenComplete((read, _) -> {
-                            downloading.remove(partition, position);
-                            if (!(read instanceof Read.NotAvailable)) {
-                                wakeup.signal();
-                            }
-                        });
     }
 
     private void reset(Cursor cursor, Rejection rejection) throws IOException {

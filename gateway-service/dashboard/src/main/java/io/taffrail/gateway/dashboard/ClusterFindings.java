@@ -332,7 +332,7 @@ final class ClusterFindings {
                                 + DiskSpace.percentLeft(disk)
                                 + " % disk space left",
                         "It will reject writes shortly before " + path + " is full.",
-                        "Free some space, or reduce the retention of large topics."
+                        "Add disk space, or keep less on disk: lower local.retention.ms of a tiered topic, or the retention of any other."
                                 + largestTopics(broker),
                         Page.of("broker", broker));
             }

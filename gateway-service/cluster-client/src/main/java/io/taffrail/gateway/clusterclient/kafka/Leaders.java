@@ -8,6 +8,7 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.Listeners;
@@ -65,6 +66,10 @@ final class Leaders {
     /** The partition's records in object storage. */
     TierImage tier(Leader leader, TopicPartition key) {
         return image.get().tier(leader.topicId(), key.partition());
+    }
+
+    boolean estimateTimes() {
+        return image.get().featureLevel(RulesLevels.FEATURE) >= RulesLevels.TIER_RULES;
     }
 
     /** Applies {@link Read#ofLeader} to the response to a read. */

@@ -2,6 +2,7 @@ package io.taffrail.gateway.clusterclient.kafka;
 
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.clusterclient.kafka.LongPolls.Poll;
@@ -67,7 +68,14 @@ final class WireFetches {
                                     maxBytes,
                                     clock.nanoTime() + maxWaitMs * 1_000_000L,
                                     new CompletableFuture<>());
-                    return (maxWaitMs > 0 ? await(poll, isolation) : fetchNow(poll, isolation))
+                    return (maxWaitMs > 0
+                                    ? await(poll, isolation)
+                                    : fetchNow(
+                                            poll,
+                                            isolation,
+                                            maxWaitMs == PartitionReader.NO_DOWNLOAD
+                                                    ? maxWaitMs
+                                                    : 0))
                             .thenApply(response -> leaders.checked(leader, response));
                 });
     }
@@ -111,12 +119,20 @@ final class WireFetches {
     }
 
     private CompletableFuture<CallResult<Fetched>> fetchNow(Poll poll, Isolation isolation) {
+        return fetchNow(poll, isolation, 0);
+    }
+
+    /**
+     * @param waitMs 0 or {@link PartitionReader#NO_DOWNLOAD}
+     */
+    private CompletableFuture<CallResult<Fetched>> fetchNow(
+            Poll poll, Isolation isolation, int waitMs) {
         var topic =
                 ClientFetchSession.topic(poll.leader().topicId())
                         .setPartitions(
                                 List.of(ClientFetchSession.partition(poll.key(), poll.position())));
         var request =
-                ClientFetchSession.request(0, isolation)
+                ClientFetchSession.request(waitMs, isolation)
                         .setMaxBytes(poll.maxBytes())
                         .setTopics(List.of(topic));
         Lane lane =

@@ -3,6 +3,7 @@ package io.taffrail.gateway.clusterclient.kafka;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.clusterclient.kafka.Leaders.Leader;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -30,8 +32,11 @@ final class WireOffsets {
 
     private static final long NONE = -1;
 
-    /** Longer than a broker keeps a download that others need the memory of. */
+    /** How long a failure of the store is retried, and how long an estimate waits. */
     private static final long STALL_NS = 3_000_000_000L;
+
+    /** As long as Kafka waits for a download. */
+    private static final long DOWNLOAD_NS = 30_000_000_000L;
 
     /** The lowest timeout with which a broker starts a download, and does not wait for it. */
     private static final int DOWNLOAD_WAIT_MS = 1;
@@ -46,7 +51,13 @@ final class WireOffsets {
                 NodeAddress node, ListOffsetsRequestData request);
     }
 
-    private record Lookup(long timestampMs, Isolation isolation, boolean isEstimate) {}
+    private enum Kind {
+        EXACT,
+        ESTIMATE,
+        TIME_OF_OFFSET
+    }
+
+    private record Lookup(long timestampMs, Isolation isolation, Kind kind) {}
 
     WireOffsets(NodeClient client, Leaders leaders, Clock clock) {
         this(
@@ -69,13 +80,21 @@ final class WireOffsets {
 
     CompletableFuture<Map<TopicPartition, CallResult<Long>>> query(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
-        return query(partitions, new Lookup(timestampMs, isolation, false));
+        return query(partitions, new Lookup(timestampMs, isolation, Kind.EXACT));
     }
 
     /** See {@link PartitionReader#estimatedOffsets}. */
     CompletableFuture<Map<TopicPartition, CallResult<Long>>> estimate(
             Collection<TopicPartition> partitions, long timestampMs) {
-        return query(partitions, new Lookup(timestampMs, Isolation.UNCOMMITTED, true));
+        return query(partitions, new Lookup(timestampMs, Isolation.UNCOMMITTED, Kind.ESTIMATE));
+    }
+
+    /** See {@link PartitionReader#estimatedTime}. */
+    CompletableFuture<CallResult<Long>> estimateTime(TopicPartition partition, long offset) {
+        var lookup = new Lookup(offset, Isolation.UNCOMMITTED, Kind.TIME_OF_OFFSET);
+        return queryOnce(List.of(partition), lookup)
+                .thenCompose(found -> awaitDownloads(found, lookup, pauses.clock().nanoTime()))
+                .thenApply(found -> Objects.requireNonNull(found.get(partition)));
     }
 
     private CompletableFuture<Map<TopicPartition, CallResult<Long>>> query(
@@ -85,7 +104,9 @@ final class WireOffsets {
         }
         // Without a record at or after the time, the result is the end. It is read first, because a
         // later end could be past a record that the lookup has not seen.
-        return queryOnce(partitions, new Lookup(PartitionReader.LATEST, lookup.isolation, false))
+        return queryOnce(
+                        partitions,
+                        new Lookup(PartitionReader.LATEST, lookup.isolation, Kind.EXACT))
                 .thenCompose(ends ->
                         queryOnce(partitions, lookup)
                                 .thenCompose(found ->
@@ -114,7 +135,11 @@ final class WireOffsets {
         if (open.isEmpty()) {
             return last;
         }
-        return pauses.pause(progressNs, progressNs + STALL_NS)
+        boolean isDownloading =
+                lookup.kind == Kind.EXACT
+                        && found.values().stream()
+                                .anyMatch(each -> each.fold(_ -> false, Read::isDownloading));
+        return pauses.pause(progressNs, progressNs + (isDownloading ? DOWNLOAD_NS : STALL_NS))
                 .thenCompose(hasTime ->
                         !hasTime
                                 ? last
@@ -177,8 +202,10 @@ final class WireOffsets {
                         .setReplicaId(WirePartitions.NO_REPLICA)
                         .setIsolationLevel(lookup.isolation.code())
                         .setTopics(new ArrayList<>(topics.values()));
-        if (lookup.isEstimate) {
-            EstimatedLookup.addTo(request);
+        switch (lookup.kind) {
+            case EXACT -> {}
+            case ESTIMATE -> EstimatedLookup.addTo(request);
+            case TIME_OF_OFFSET -> EstimatedLookup.askForTime(request);
         }
         return request;
     }

@@ -184,6 +184,14 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
         return manyOffsets.estimate(partitions, timestampMs);
     }
 
+    @Override
+    public CompletableFuture<CallResult<Long>> estimatedTime(
+            TopicPartition partition, long offset) {
+        return leaders.estimateTimes()
+                ? manyOffsets.estimateTime(partition, offset)
+                : PartitionReader.super.estimatedTime(partition, offset);
+    }
+
     /** Returns a client that deletes records through the given sender, such as a user's. */
     RecordDeletion deletions(NodeRequests requests) {
         return new WireDeletions(requests, leaders);
