@@ -19,5 +19,7 @@ public enum TierAction {
     /** Another cluster and a copy of this one use the same bucket. */
     NEIGHBOURS,
     /** The only replica restarts with the URL of a copy of the store. */
-    OTHER_STORE
+    OTHER_STORE,
+    /** A former leader returns with other records, which end where the local log now begins. */
+    SAME_END
 }

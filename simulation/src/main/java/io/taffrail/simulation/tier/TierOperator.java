@@ -100,7 +100,7 @@ final class TierOperator {
                                     SimControllers.ID,
                                     stage.random.nextLong(2_500 * Stage.MS));
             // These are settings of the run.
-            case EXPIRE_BY_TIME, EXPIRE_BY_SIZE, QUEUE, NEIGHBOURS, OTHER_STORE -> {}
+            case EXPIRE_BY_TIME, EXPIRE_BY_SIZE, QUEUE, NEIGHBOURS, OTHER_STORE, SAME_END -> {}
         }
     }
 
@@ -197,7 +197,7 @@ final class TierOperator {
                                 }));
     }
 
-    private void failOver(TierModel in, int to, Runnable then) {
+    void failOver(TierModel in, int to, Runnable then) {
         in.assigned().replicas().stream()
                 .filter(id -> id != to)
                 .forEach(id -> stage.world.broker(id).kill());

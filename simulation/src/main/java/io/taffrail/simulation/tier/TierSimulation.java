@@ -157,6 +157,9 @@ public final class TierSimulation {
         if (actions.contains(TierAction.QUEUE)) {
             drainQueue();
         }
+        if (actions.contains(TierAction.SAME_END)) {
+            divergeToSameEnd(existing.getFirst());
+        }
         if (actions.contains(TierAction.OTHER_STORE)) {
             useOtherStore();
         }
@@ -406,6 +409,32 @@ public final class TierSimulation {
         pass(200);
         for (TierModel model : existing) {
             await("the queue to drain", new TierWorker(stage, model)::work);
+        }
+    }
+
+    /** The leader has no local record to compare, so only the tier shows the difference. */
+    private void divergeToSameEnd(TierModel model) {
+        operator.set(Map.of(TopicConfigs.MIN_INSYNC_REPLICAS, "1"));
+        operator.reassign(model, operator.anyBrokers(2));
+        pass(200);
+        settle();
+        uploadEverything();
+        int former = model.assigned().leader();
+        int behind = model.assigned().replicas().stream().filter(id -> id != former).findFirst().orElseThrow();
+        long endOffset = model.endOffset() + 1;
+        world.broker(behind).kill();
+        await("the follower to leave", () -> model.assigned().isr().size() == 1);
+        store.cutOff(former);
+        writers.writeOne(model, true);
+        await("the record that is lost", () -> model.endOffset() == endOffset);
+        operator.failOver(model, behind, store::reconnect);
+        await("the election", () -> model.assigned().leader() == behind && stage.isIdle());
+        writers.writeOne(model, false);
+        await("its upload", () -> stage.view(behind, model) instanceof PartitionView view && view.log().logStartOffset() == endOffset);
+        world.broker(former).start();
+        settle();
+        if (!allReplicas(model, view -> view.log().firstOpenTransactionOffset() < 0)) {
+            throw new Violation("a replica of %s keeps a transaction that was lost", model);
         }
     }
 

@@ -82,12 +82,16 @@ final class TierWriter {
             finish();
             return;
         }
+        write(1 + stage.random.nextInt(4));
+    }
+
+    void write(int records) {
         writer.reset().producer(producerId, epoch, sequence);
         if (isTransactional) {
             writer.transactional();
         }
         long value = producerId << 32 | written;
-        for (int left = 1 + stage.random.nextInt(4); left > 0; left--, sequence++) {
+        for (int left = records; left > 0; left--, sequence++) {
             int bytes = stage.oneIn(60) ? 900 : Long.BYTES + stage.random.nextInt(20);
             // Not in order, so that the newest record can be an uploaded one.
             long shiftMs =

@@ -36,6 +36,11 @@ final class TierWriters {
         }
     }
 
+    /** Writes one record with a new producer, which never ends its transaction. */
+    void writeOne(TierModel to, boolean isTransactional) {
+        new TierWriter(stage, to, nextProducerId++, isTransactional).write(1);
+    }
+
     void repeatLastBatches(TierModel in) {
         current(in).forEach(TierWriter::repeatLastBatch);
     }
