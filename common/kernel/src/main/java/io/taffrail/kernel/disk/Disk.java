@@ -11,6 +11,12 @@ import java.util.List;
  */
 public interface Disk {
 
+    /**
+     * A multiple of the page cache's largest unit. A truncation inside one zeroes the rest of it,
+     * which a socket may still be sending.
+     */
+    long DELETION_STEP_BYTES = 4 << 20;
+
     /** Opens the file for reading and appending, creating it if necessary. */
     AppendFile open(Path file) throws IOException;
 
@@ -31,9 +37,7 @@ public interface Disk {
     /** Removes a file or an empty directory; does nothing when it is missing. */
     void delete(Path path) throws IOException;
 
-    /**
-     * The bytes that deleting the name would free; 0 for a file with other names, or if unknown.
-     */
+    /** The size of a file, or 0 if it has other names or cannot be truncated safely in steps. */
     default long exclusiveBytes(Path file) {
         return 0;
     }
@@ -43,16 +47,15 @@ public interface Disk {
      * discards freed blocks would otherwise delay all other writes until it has discarded them all.
      */
     default void deleteGradually(Path file) throws IOException {
-        long stepBytes = 4 << 20;
         long bytes = exclusiveBytes(file);
-        if (bytes <= stepBytes) {
+        if (bytes <= DELETION_STEP_BYTES) {
             delete(file);
             return;
         }
         try (AppendFile opened = open(file)) {
             delete(file);
-            for (long left = bytes - stepBytes; left > 0; left -= stepBytes) {
-                opened.truncate(left);
+            for (long steps = (bytes - 1) / DELETION_STEP_BYTES; steps > 0; steps--) {
+                opened.truncate(steps * DELETION_STEP_BYTES);
             }
         } catch (IOException e) {
             // Opening or truncating can need descriptors or space that a plain deletion does not.

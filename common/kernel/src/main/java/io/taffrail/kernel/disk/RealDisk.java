@@ -14,6 +14,8 @@ import java.util.Map;
 
 /** The operating system's file system. */
 final class RealDisk implements Disk {
+    private static final Path LARGEST_PAGE =
+            Path.of("/sys/kernel/mm/transparent_hugepage/hpage_pmd_size");
 
     @Override
     public AppendFile open(Path file) throws IOException {
@@ -61,6 +63,11 @@ final class RealDisk implements Disk {
     @Override
     public long exclusiveBytes(Path file) {
         try {
+            if (Files.size(file) <= DELETION_STEP_BYTES
+                    || Long.parseLong(Files.readAllLines(LARGEST_PAGE).getFirst())
+                            > DELETION_STEP_BYTES) {
+                return 0;
+            }
             Map<String, Object> facts =
                     Files.readAttributes(
                             file, "unix:nlink,size,isRegularFile", LinkOption.NOFOLLOW_LINKS);

@@ -1,6 +1,7 @@
 package io.taffrail.kernel.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -22,12 +23,13 @@ class GradualDeletionTest {
     }
 
     @Test
-    void itFreesTheSpaceBeforeTheFileIsClosed() throws IOException {
+    void itFreesTheSpaceInStepsThatCutNoPage() throws IOException {
+        assumeThat(Disk.real().exclusiveBytes(file)).isPositive();
         try (FileChannel open = FileChannel.open(file)) {
             Disk.real().deleteGradually(file);
 
             assertThat(file).doesNotExist();
-            assertThat(open.size()).isEqualTo(1 << 20);
+            assertThat(open.size()).isEqualTo(4 << 20);
         }
     }
 
