@@ -1,6 +1,5 @@
 package io.taffrail.broker.api;
 
-import java.nio.ByteBuffer;
 import static io.taffrail.broker.api.ReadReplicas.HERE;
 
 import io.taffrail.broker.partition.Partition;
@@ -29,6 +28,7 @@ import io.taffrail.protocol.wire.ErrorDetail;
 import io.taffrail.protocol.wire.JoinedRecords;
 import io.taffrail.protocol.wire.RegionRecords;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -61,6 +61,9 @@ final class PartitionTier {
 
     void follow(TierImage next) {
         if (!next.equals(image())) {
+            if (image().isEmpty() && partition.log() instanceof PartitionLog log) {
+                objects.onFirstUpload(log.view().logStartOffset());
+            }
             objects.forget(image(), next);
             remote = new RemoteLog(objects, next);
             work.onTierChanged();

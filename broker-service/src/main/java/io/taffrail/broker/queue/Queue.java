@@ -369,6 +369,10 @@ final class Queue {
         }
         if (downloads != null) {
             downloads.onRead(key, scan.acquiredBytes());
+            // With few keys, a block lasts for many deliveries.
+            if (settings.isOrdered() && delivery.acquired().wantsMore()) {
+                downloads.onScant(key);
+            }
         }
         deliver(fetch, options, delivery);
         return true;

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * the copy names has usually been deleted, and the local log may begin after its end. A later index
  * of the same history lists what is needed.
  *
- * <p>Without such an index, a gap means that this replica deleted the records before it learned of
- * tiering. Its start offset then applies, as it would to any new leader. Confined to the executor.
+ * <p>A gap also arises if this replica deleted records before the first upload. Its start offset
+ * then applies, as it would to any new leader. Confined to the executor.
  */
 public final class IndexRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(IndexRecovery.class);
@@ -76,10 +76,7 @@ public final class IndexRecovery {
                             ? list(ObjectName.Kind.INDEX.from(tier.endOffset()))
                                     .thenCompose(_ ->
                                             failure.isEmpty() && isGapOfRetention()
-                                                    ? CompletableFuture.completedFuture(
-                                                            TierImage.empty(
-                                                                    tier.version() + 1,
-                                                                    log.logStartOffset()))
+                                                    ? startAtLocalLog()
                                                     : tryNext(otherwise))
                             : otherwise;
                 });
@@ -92,11 +89,19 @@ public final class IndexRecovery {
         return log.logStartOffset() > tier.endOffset();
     }
 
-    /** Call after the listing, and only if the tier's own index is intact. */
     private boolean isGapOfRetention() {
-        return !tier.isEmpty()
-                && tiering.rival() == null
-                && candidates.stream().allMatch(each -> each.endOffset() < log.logStartOffset());
+        return !tier.isEmpty() && partition.wasDeletedBeforeUploads(log.logStartOffset());
+    }
+
+    private CompletableFuture<TierImage> startAtLocalLog() {
+        LOG.warn(
+                "{} now starts at offset {}: this replica had deleted the earlier records when its predecessor uploaded {} to {}",
+                partition.name,
+                log.logStartOffset(),
+                tier.startOffset(),
+                tier.endOffset() - 1);
+        return CompletableFuture.completedFuture(
+                TierImage.empty(tier.version() + 1, log.logStartOffset()));
     }
 
     private CompletableFuture<Void> list(String after) {

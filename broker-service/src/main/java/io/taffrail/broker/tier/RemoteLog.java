@@ -95,8 +95,9 @@ public record RemoteLog(RemotePartition partition, TierImage tier, boolean mayDo
                                             partition.name,
                                             ObjectName.indexOf(tier),
                                             next),
-                            // A gap before the local log is closed by its new leader.
-                            !blocks.isEmpty()));
+                            // Otherwise the new leader is about to close the gap.
+                            !blocks.isEmpty()
+                                    || !partition.wasDeletedBeforeUploads(localStartOffset)));
         }
         return partition.block(blocks.getFirst(), mayDownload);
     }

@@ -26,6 +26,12 @@ public final class RemotePartition {
     private final Downloads downloads;
     private final Runnable wake;
 
+    /**
+     * This replica's log start when it learned of the first upload; 0 if it was not running then. A
+     * gap up to there comes from its earlier retention, whereas any other is a loss.
+     */
+    private volatile long startBeforeUploads;
+
     private record Finished(long startOffset, long atNs) {}
 
     /** The blocks that were recently read to their end, by end offset, oldest first. */
@@ -92,6 +98,15 @@ public final class RemotePartition {
         } catch (RemoteStorageException e) {
             throw downloads.reported(name, e);
         }
+    }
+
+    public void onFirstUpload(long logStartOffset) {
+        startBeforeUploads = logStartOffset;
+    }
+
+    /** Whether the records before that local start were deleted before they could be uploaded. */
+    boolean wasDeletedBeforeUploads(long logStartOffset) {
+        return logStartOffset <= startBeforeUploads;
     }
 
     /** Whether the block is cached or on its way. */

@@ -98,9 +98,24 @@ class IndexRecoveryTest {
         for (int i = 0; i < 10; i++) {
             local.append(LogFixture.batch(1));
         }
-        upload(second, 22);
+        local.log.deleteRecordsBefore(25);
+        RemoteLog remote = remote(second);
+        var recovery = new IndexRecovery(remote, local.log.view(), 1, store.time::execute);
 
-        assertThat(recover(second, 25)).isEqualTo(TierImage.empty(second.version() + 1, 25));
+        remote.partition().onFirstUpload(25);
+
+        assertThat(store.await(recovery.run()))
+                .isEqualTo(TierImage.empty(second.version() + 1, 25));
+    }
+
+    @Test
+    void aLostLocalSegmentKeepsTheUploadedRecords() {
+        local.append(LogFixture.batch(5));
+
+        assertThat(recover(second, 25)).isEqualTo(second);
+        assertThatThrownBy(() -> store.read(remote(second), 22))
+                .cause()
+                .matches(failure -> RemoteStorageException.of(failure).isPermanent());
     }
 
     @Test

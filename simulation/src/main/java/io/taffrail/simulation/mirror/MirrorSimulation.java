@@ -395,7 +395,8 @@ public final class MirrorSimulation {
         }
         // The simulated queue is not registered at a coordinator, so Kafka's API does not list it.
         if (release == Release.TAFFRAIL
-                && !Objects.equals(copy.unfinished(found.keySet()), original.unfinished(found.keySet()))) {
+                && !Objects.equals(
+                        copy.unfinished(found.keySet()), original.unfinished(found.keySet()))) {
             throw new Violation(
                     "the queue starts at %d of %s instead of %d",
                     copy.queued(), to, original.queued());

@@ -17,6 +17,7 @@ final class StoredTier {
     private final Map<String, byte[]> objects;
     private final String folder;
     private final TierImage tier;
+    private final long gapEndOffset;
     private final Set<String> keys = new TreeSet<>();
     private long nextOffset;
     private long sizeBytes;
@@ -25,9 +26,11 @@ final class StoredTier {
             boolean isPage, long startOffset, long endOffset, long sizeBytes, String key) {}
 
     /**
+     * @param gapEndOffset the index may lack records before this offset
      * @throws Violation if an object is missing, or the index does not match the tier
      */
-    StoredTier(Map<String, byte[]> objects, String folder, TierImage tier) {
+    StoredTier(Map<String, byte[]> objects, String folder, TierImage tier, long gapEndOffset) {
+        this.gapEndOffset = gapEndOffset;
         this.objects = objects;
         this.folder = folder;
         this.tier = tier;
@@ -58,7 +61,7 @@ final class StoredTier {
             if (each.endOffset <= tier.startOffset()) {
                 continue;
             }
-            if (each.startOffset > nextOffset) {
+            if (each.startOffset > Math.max(nextOffset, gapEndOffset)) {
                 throw new Violation(
                         "%s lacks offsets %d to %d", key, nextOffset, each.startOffset - 1);
             } else if (each.isPage) {

@@ -17,8 +17,10 @@ import io.taffrail.simulation.cluster.Violation;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,10 @@ final class TierModel {
     private long endOffset;
     private long mayStartAt;
     private long mustStartAt;
+    private long gapEndOffset;
+
+    /** The replicas that were running before the first upload. */
+    private final Set<Partition> witnesses = new HashSet<>();
 
     TierModel(Stage stage, SimStore store, TopicImage topic, PartitionImage assigned) {
         this.stage = stage;
@@ -94,6 +100,14 @@ final class TierModel {
     /** The current leader must not return a record before this offset. */
     long mustStartAt() {
         return mustStartAt;
+    }
+
+    /**
+     * Known limit: a leader that has restarted since the first upload takes its earlier deletions
+     * for a loss. That is reported until the operator purges up to this offset; or else 0.
+     */
+    long gapEndOffset() {
+        return gapEndOffset;
     }
 
     @Nullable Entry entry(long offset) {
@@ -183,8 +197,11 @@ final class TierModel {
                 && (retentionMs >= 0 || retentionBytes >= 0)) {
             stage.mark(TierPath.RETENTION_APPLIED);
         }
+        if (next.isEmpty() && !tier.isEmpty()) {
+            witnesses.clear();
+        }
         tier = next;
-        neededKeys = new StoredTier(store.objects(), folder, tier).keys();
+        neededKeys = new StoredTier(store.objects(), folder, tier, gapEndOffset).keys();
         if (neededKeys.stream().anyMatch(key -> key.contains("/page-"))) {
             stage.mark(TierPath.PAGE_WRITTEN);
         }
@@ -230,6 +247,9 @@ final class TierModel {
             if (view == null || view == before) {
                 continue;
             }
+            if (view.tier().isEmpty()) {
+                witnesses.add(Objects.requireNonNull(stage.replica(broker.id(), this)));
+            }
             if (view.isLeader() && view.leaderEpoch() >= uncleanEpoch) {
                 try {
                     observeLeader(broker.id(), before, view);
@@ -259,6 +279,12 @@ final class TierModel {
             expireBySize(view);
         }
         checkStart("leader " + brokerId, view.startOffset());
+        if (!view.tier().isEmpty()
+                && view.log().logStartOffset() > view.tier().endOffset()
+                && view.log().logStartOffset() <= mayStartAt
+                && !witnesses.contains(stage.replica(brokerId, this))) {
+            gapEndOffset = Math.max(gapEndOffset, view.log().logStartOffset());
+        }
     }
 
     private void checkNewLeader(int brokerId, @Nullable PartitionView before, PartitionView view) {

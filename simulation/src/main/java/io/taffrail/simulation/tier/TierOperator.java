@@ -121,6 +121,15 @@ final class TierOperator {
         purge(in, offset);
     }
 
+    /** Purges what the guide says, and returns whether no gap is left. */
+    boolean closeGap(TierModel in) {
+        long offset = Math.min(in.gapEndOffset(), in.endOffset());
+        if (offset > in.mustStartAt()) {
+            purge(in, offset);
+        }
+        return offset <= in.mustStartAt();
+    }
+
     private void purge(TierModel in, long offset) {
         int uncleanEpoch = in.uncleanEpoch();
         in.onPurgeRequested(offset);

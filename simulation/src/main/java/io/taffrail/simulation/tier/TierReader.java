@@ -182,7 +182,9 @@ final class TierReader {
 
     private void onFetched(Promise promise, FetchResponseData.PartitionData data) {
         TierModel in = promise.model;
-        requireIntact(in, data.errorCode(), data);
+        if (position >= in.gapEndOffset()) {
+            requireIntact(in, data.errorCode(), data);
+        }
         if (data.errorCode() == Errors.NONE.code()
                 && ErrorDetail.of(data) != null
                 && data.highWatermark() <= position) {

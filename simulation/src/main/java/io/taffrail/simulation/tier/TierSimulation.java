@@ -287,7 +287,9 @@ public final class TierSimulation {
                 "the cluster to recover",
                 () -> {
                     existing.forEach(writers::endHangingTransactions);
-                    return writers.finish() && existing.stream().allMatch(this::isInSync);
+                    return writers.finish()
+                            && existing.stream()
+                                    .allMatch(each -> isInSync(each) && operator.closeGap(each));
                 });
     }
 
@@ -420,7 +422,11 @@ public final class TierSimulation {
         settle();
         uploadEverything();
         int former = model.assigned().leader();
-        int behind = model.assigned().replicas().stream().filter(id -> id != former).findFirst().orElseThrow();
+        int behind =
+                model.assigned().replicas().stream()
+                        .filter(id -> id != former)
+                        .findFirst()
+                        .orElseThrow();
         long endOffset = model.endOffset() + 1;
         world.broker(behind).kill();
         await("the follower to leave", () -> model.assigned().isr().size() == 1);
@@ -430,7 +436,11 @@ public final class TierSimulation {
         operator.failOver(model, behind, store::reconnect);
         await("the election", () -> model.assigned().leader() == behind && stage.isIdle());
         writers.writeOne(model, false);
-        await("its upload", () -> stage.view(behind, model) instanceof PartitionView view && view.log().logStartOffset() == endOffset);
+        await(
+                "its upload",
+                () ->
+                        stage.view(behind, model) instanceof PartitionView view
+                                && view.log().logStartOffset() == endOffset);
         world.broker(former).start();
         settle();
         if (!allReplicas(model, view -> view.log().firstOpenTransactionOffset() < 0)) {
@@ -532,7 +542,9 @@ public final class TierSimulation {
                     if (each.rival() != null && !hasRival) {
                         throw new Violation("a false alarm: %s", each.rival());
                     }
-                    if (each.counters().unreadable() > 0) {
+                    if (each.counters().unreadable() > 0
+                            && models.values().stream()
+                                    .allMatch(model -> model.gapEndOffset() == 0)) {
                         throw new Violation(
                                 "a broker reports a missing or corrupt object: %s", existing);
                     }

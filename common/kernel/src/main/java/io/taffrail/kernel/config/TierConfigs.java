@@ -131,7 +131,7 @@ public final class TierConfigs {
                         BOOLEAN,
                         false,
                         any(),
-                        "Confirms that a replicated topic was never compacted. Enabling remote.storage.enable asks for it if the topic is older than that record in the metadata.")
+                        "Confirms that a replicated topic was never compacted. Enabling remote.storage.enable asks for it if the topic is older than taffrail.rules level 9.")
                 .with(
                         LOCAL_RETENTION_BYTES,
                         LONG,

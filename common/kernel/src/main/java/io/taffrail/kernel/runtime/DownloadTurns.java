@@ -38,6 +38,7 @@ public final class DownloadTurns<K> {
         final Supplier<CompletableFuture<Boolean>> download;
         final Runnable wake;
         boolean isLoading = true;
+        boolean isScant;
         long usedMs;
         long readBytes;
 
@@ -113,6 +114,19 @@ public final class DownloadTurns<K> {
         }
     }
 
+    /**
+     * Reports that the partition yields less than the reader has room for, so it needs more turns.
+     */
+    public void onScant(K partition) {
+        if (!isEmpty) {
+            change(() -> {
+                if (current.get(partition) instanceof Turn turn) {
+                    turn.isScant = true;
+                }
+            });
+        }
+    }
+
     /** Reports that the reader wants nothing from the partition now. */
     public void onIdle(K partition) {
         if (!isEmpty) {
@@ -149,8 +163,9 @@ public final class DownloadTurns<K> {
             }
             current.values()
                     .removeIf(turn -> !turn.isLoading && nowMs - turn.usedMs > UNUSED_MS_MAX);
-            while (!waiting.isEmpty()
-                    && current.size() < Math.clamp(endedMs.size() / 2, TURNS_MIN, TURNS_MAX)) {
+            long scant = current.values().stream().filter(turn -> turn.isScant).count();
+            long turnsMax = Math.min(TURNS_MAX, Math.max(TURNS_MIN, endedMs.size() / 2) + scant);
+            while (!waiting.isEmpty() && current.size() < turnsMax) {
                 Map.Entry<K, Turn> next = waiting.pollFirstEntry();
                 current.put(next.getKey(), next.getValue());
                 begun.add(next.getValue());

@@ -60,6 +60,13 @@ class DownloadTurnsTest {
     }
 
     @Test
+    void partitionsThatYieldLittleAddTurnsUpToSixteen() {
+        IntStream.range(0, 50).forEach(turns::onScant);
+
+        assertThat(loading).hasSize(16);
+    }
+
+    @Test
     void askingAgainChangesNothingUntilTheDownloadHasEnded() {
         missAll();
         assertThat(begun).containsExactly(0, 1);
