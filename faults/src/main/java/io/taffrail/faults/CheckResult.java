@@ -58,6 +58,8 @@ final class CheckResult {
         REQUEST_FAILED,
         /** A resource of a node keeps growing under a constant workload. */
         GROWING,
+        /** A standby's records or offsets differ from those of the cluster that it mirrors. */
+        MISCOPIED,
         /** A node exited although no fault stopped it. */
         EXITED,
         /** The cluster did not recover, or a step of the run failed. */

@@ -25,6 +25,7 @@ final class FaultLoad {
     private final Disks disks;
     private final RecordedLoad load;
     private final @Nullable Backups backups;
+    private final @Nullable Standby standby;
     private final long seed;
     private final int first;
     private final AcknowledgedTopics createdTopics;
@@ -42,6 +43,7 @@ final class FaultLoad {
             Disks disks,
             RecordedLoad.Options options,
             @Nullable Backups backups,
+            @Nullable Standby standby,
             int first,
             long seed)
             throws IOException, InterruptedException {
@@ -50,6 +52,7 @@ final class FaultLoad {
         this.name = name;
         this.disks = disks;
         this.backups = backups;
+        this.standby = standby;
         this.seed = seed;
         this.first = first;
         this.load = new RecordedLoad(cluster, topic, options);
@@ -75,12 +78,18 @@ final class FaultLoad {
                 each.prepare().run(context(seed));
             }
             load.start(faults.stream().anyMatch(each -> each.has(Trait.BALLAST)) ? BALLAST_KB : 0);
+            if (standby != null) {
+                standby.start(load.topic(), load.table(), load.result());
+            }
             load.checkWritable();
             load.checkResumed();
             for (Fault each : schedule) {
                 round(each, first + rounds.size(), seconds / schedule.size());
             }
             load.stopAndCheck(outages, lastingAlerts());
+            if (standby != null) {
+                standby.checkAndStop(load.result());
+            }
             if (backups != null && load.result().isClean()) {
                 checkExits(false);
                 load.restoreAndCheck(backups);
@@ -153,6 +162,9 @@ final class FaultLoad {
             outages.add(Interval.since(fromNs));
         }
         load.checkResumed();
+        if (standby != null) {
+            standby.afterRound(number, load.result());
+        }
         Clients.sleep(fromNs + seconds * 1_000_000_000L - System.nanoTime());
         rounds.set(
                 rounds.size() - 1,

@@ -35,7 +35,7 @@ public final class FaultRunner {
 
     /** The clients that may be idle for a week: their ids can expire without a fatal error. */
     private static final String LIFE_WORKLOAD =
-            "transactions,websocket,queue,webhook,deferred-sync,librdkafka-producer";
+            "transactions,websocket,queue,webhook,deferred-sync,librdkafka-producer,mirror";
 
     private final Path home;
     private final Path data;
@@ -219,7 +219,11 @@ public final class FaultRunner {
                                 schedule.stream().anyMatch(Fault::isMoving) ? BROKERS + 1 : BROKERS,
                                 schedule.stream().anyMatch(each -> each.has(Trait.ADDS_BROKER))));
         Load load;
-        try (var disks = new Disks(cluster, fileSystem)) {
+        try (var disks = new Disks(cluster, fileSystem);
+                var standby =
+                        workload.features().contains(Feature.MIRROR)
+                                ? new Standby(cluster, home, port, keyStore)
+                                : null) {
             if (isLife) {
                 Life.start(cluster, disks);
             }
@@ -228,7 +232,7 @@ public final class FaultRunner {
                             ? null
                             : new Backups(cluster, home, backupTarget, keyStore);
             load =
-                    new FaultLoad(cluster, name, disks, workload, backups, first, seed)
+                    new FaultLoad(cluster, name, disks, workload, backups, standby, first, seed)
                             .run(schedule, seconds);
         } catch (IllegalStateException | IOException | KafkaException e) {
             System.err.println(name + ", " + e.getMessage());

@@ -34,7 +34,9 @@ enum Feature {
     /**
      * The shared topic keeps only its last few kilobytes on disk, unless a fault needs its files.
      */
-    TIERED;
+    TIERED,
+    /** A mirror copies the shared topic and the table to a standby node. */
+    MIRROR;
 
     /** Parses the value of {@code --workload}. {@code log} names the clients that always run. */
     static Set<Feature> parse(String names) {

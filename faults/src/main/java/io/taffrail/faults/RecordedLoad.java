@@ -88,6 +88,10 @@ final class RecordedLoad implements AutoCloseable {
         return topic;
     }
 
+    RecordedTopic table() {
+        return table;
+    }
+
     Clients writers() {
         return writers;
     }

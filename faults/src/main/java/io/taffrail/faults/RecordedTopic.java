@@ -78,10 +78,12 @@ final class RecordedTopic {
      * @return the end offsets
      */
     Map<TopicPartition, Long> readLog() {
-        Map<TopicPartition, Long> ends = endOffsets();
-        history.replaceLog(ClientHistory.FINAL, read(ClientHistory.FINAL, "read_committed", ends));
+        Endpoints at = endpoints();
+        Map<TopicPartition, Long> ends = endOffsets(at);
         history.replaceLog(
-                ClientHistory.STORED, read(ClientHistory.STORED, "read_uncommitted", ends));
+                ClientHistory.FINAL, read(at, ClientHistory.FINAL, "read_committed", ends));
+        history.replaceLog(
+                ClientHistory.STORED, read(at, ClientHistory.STORED, "read_uncommitted", ends));
         return ends;
     }
 
@@ -95,7 +97,12 @@ final class RecordedTopic {
 
     /** All records, including those of open and aborted transactions. */
     List<ReadRecord> readStored() {
-        return read(ClientHistory.STORED, "read_uncommitted", endOffsets());
+        return readStored(endpoints());
+    }
+
+    /** As above, in any cluster that has the topic. */
+    List<ReadRecord> readStored(Endpoints at) {
+        return read(at, ClientHistory.STORED, "read_uncommitted", endOffsets(at));
     }
 
     boolean hasDeletedRecords() {
@@ -105,25 +112,25 @@ final class RecordedTopic {
         }
     }
 
-    private Map<TopicPartition, Long> endOffsets() {
-        try (var consumer = endpoints().consumer(Map.of())) {
+    private Map<TopicPartition, Long> endOffsets(Endpoints at) {
+        try (var consumer = at.consumer(Map.of())) {
             return consumer.endOffsets(partitions());
         }
     }
 
-    private List<ReadRecord> read(String reader, String isolation, Map<TopicPartition, Long> ends) {
+    private List<ReadRecord> read(
+            Endpoints at, String reader, String isolation, Map<TopicPartition, Long> ends) {
         long deadlineNs = System.nanoTime() + READ_WITHIN.toNanos();
         List<ReadRecord> records = new ArrayList<>();
         try (var consumer =
-                endpoints()
-                        .consumer(
-                                Map.of(
-                                        "isolation.level",
-                                        isolation,
-                                        "auto.offset.reset",
-                                        "earliest",
-                                        "fetch.max.wait.ms",
-                                        50))) {
+                at.consumer(
+                        Map.of(
+                                "isolation.level",
+                                isolation,
+                                "auto.offset.reset",
+                                "earliest",
+                                "fetch.max.wait.ms",
+                                50))) {
             consumer.assign(ends.keySet());
             ends.forEach((partition, end) -> {
                 while (consumer.position(partition) < end) {

@@ -31,6 +31,8 @@ public class FaultRunTest {
     /** The runner reports every round and week, so a slow machine does not fail a run. */
     private static final Duration SILENCE_MAX = Duration.ofMinutes(8);
 
+    private static final String MIRRORED = "compared [1-9]\\d* records of the standby";
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
@@ -41,13 +43,18 @@ public class FaultRunTest {
                         1,
                         "--tls on --rate 10 --seconds 1 --mix kill-leader,pause-3-controller,restart-gateway,vanish-many-workers,add-partition,purge");
 
-        assertThat(output).containsPattern("uploaded objects of records: [1-9]");
+        assertThat(output)
+                .containsPattern("uploaded objects of records: [1-9]")
+                .containsPattern(MIRRORED);
     }
 
     @Test
     void aClusterThatIsLeftAloneStaysUpForWeeks() {
         assumeLifeCanRun();
-        run(1, "--life 7 --rate 10 --mix power-loss-both,clock-back-gateway --quiet elections");
+        String options =
+                "--life 7 --rate 10 --mix power-loss-both,clock-back-gateway --quiet elections";
+
+        assertThat(run(1, options)).containsPattern(MIRRORED);
     }
 
     @ParameterizedTest
