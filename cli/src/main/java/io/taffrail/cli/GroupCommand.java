@@ -9,6 +9,7 @@ import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Effect;
+import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.OffsetToken;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.PlannedPartition;
@@ -210,7 +211,6 @@ final class GroupCommand {
             for (String name : names) {
                 ConsumerGroupDescription group = requireInactive(admin, name, AclOperation.DELETE);
                 Map<PlannedPartition, Long> offsets = new AdminView(admin, true).committed(name);
-                MirroredTopics.requireLasting(admin, group, offsets.keySet());
                 targets.add(
                         Plan.target(
                                 "consumer_group_id",
@@ -218,6 +218,9 @@ final class GroupCommand {
                                 "offsets",
                                 new OffsetToken(offsets, Map.of()).toString()));
                 effects.add(Effect.ofGroupDeletion(name, offsets));
+                if (MirroredTopics.copiedTopic(admin, group, offsets.keySet()).isPresent()) {
+                    effects.add(MirroredChanges.ofDeletion("Group " + name));
+                }
             }
             if ((dryRun || planned.isInteractive()) && TopicEffects.hasAuthorizer(admin)) {
                 effects.add(Effect.HIDDEN_OFFSETS);

@@ -4,6 +4,7 @@ import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.PlanException;
 import io.taffrail.plan.PlannedPartition;
 import java.util.Collection;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -44,13 +45,19 @@ final class MirroredTopics {
      */
     static void requireLasting(
             Admin admin, ConsumerGroupDescription group, Collection<PlannedPartition> partitions) {
-        partitions.stream()
-                .map(PlannedPartition::topic)
-                .distinct()
-                .filter(topic -> group.isSimpleConsumerGroup() && isMirrored(admin, topic))
-                .findFirst()
+        copiedTopic(admin, group, partitions)
                 .ifPresent(topic -> {
                     throw MirroredChanges.ofOffsets(group.groupId(), topic);
                 });
+    }
+
+    /** A topic of these partitions in which a mirror may maintain the group's offsets. */
+    static Optional<String> copiedTopic(
+            Admin admin, ConsumerGroupDescription group, Collection<PlannedPartition> partitions) {
+        return partitions.stream()
+                .map(PlannedPartition::topic)
+                .distinct()
+                .filter(topic -> group.isSimpleConsumerGroup() && isMirrored(admin, topic))
+                .findFirst();
     }
 }

@@ -75,7 +75,7 @@ final class DeadLetters {
         return image.configs(ConfigResource.topic(topic))
                         .containsKey(ShareConfigs.DEAD_LETTER_ENABLE)
                 ? configs.topicBoolean(topic, ShareConfigs.DEAD_LETTER_ENABLE)
-                : DeadLetterPermissions.isShared(image, topic);
+                : DeadLetterPermissions.needsNoSetting(image, topic);
     }
 
     private void write(List<Archiving> due) {

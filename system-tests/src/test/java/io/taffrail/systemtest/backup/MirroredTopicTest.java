@@ -631,21 +631,32 @@ class MirroredTopicTest {
                                 JSON,
                                 "-XPUT",
                                 "-d{\"name\":\"copied\",\"settings\":{}}"),
-                        curl(group + "/offsets:reset?dry_run=true", JSON, "-d{\"to\":\"+1\"}"),
-                        curl(group + "/offsets/copied", "-XDELETE"),
-                        curl(group, "-XDELETE"))) {
+                        curl(group + "/offsets:reset?dry_run=true", JSON, "-d{\"to\":\"+1\"}"))) {
             assertThat(response).contains("is mirrored", "in the source cluster").endsWith("400");
         }
         for (String command :
                 List.of(
                         "topic alter copied -c retention.ms=30d",
-                        "group reset fraud --to latest --execute",
-                        "group delete fraud")) {
+                        "group reset fraud --to latest --execute")) {
             Program run =
                     TaffrailCommand.run((command + " -b " + node.bootstrapServers()).split(" "));
             assertThat(run.output()).contains("is mirrored", "in the source cluster");
             assertThat(run.exitCode()).isNotZero();
         }
+        // The source may not have the group, so its deletion is only announced.
+        assertThat(
+                        List.of(
+                                curl(group + "/offsets/copied?dry_run=true", "-XDELETE"),
+                                curl(group + "?dry_run=true", "-XDELETE"),
+                                TaffrailCommand.run(
+                                                "group",
+                                                "delete",
+                                                "fraud",
+                                                "--dry-run",
+                                                "-b",
+                                                node.bootstrapServers())
+                                        .output()))
+                .allMatch(each -> each.contains("the mirror copies it again"));
         assertThat(curl(settings + "/segment.ms", JSON, "-XPUT", "-d{\"value\":\"600000\"}"))
                 .as("the value that it already has")
                 .endsWith("204");

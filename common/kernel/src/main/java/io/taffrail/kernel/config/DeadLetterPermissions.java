@@ -35,12 +35,20 @@ public final class DeadLetterPermissions {
      * copies.
      */
     public static boolean isShared(MetadataImage image, String topic) {
-        String prefix =
-                EffectiveConfigs.ofCluster(image)
-                        .brokerValue(ShareConfigs.DEAD_LETTER_PREFIX)
-                        .value()
-                        .strip();
+        String prefix = prefix(image);
         return topic.equals(prefix + "queues") || topic.equals(prefix + "webhooks");
+    }
+
+    /** Without a prefix, the name of a default topic can be that of any application's. */
+    public static boolean needsNoSetting(MetadataImage image, String topic) {
+        return !prefix(image).isEmpty() && isShared(image, topic);
+    }
+
+    private static String prefix(MetadataImage image) {
+        return EffectiveConfigs.ofCluster(image)
+                .brokerValue(ShareConfigs.DEAD_LETTER_PREFIX)
+                .value()
+                .strip();
     }
 
     /**

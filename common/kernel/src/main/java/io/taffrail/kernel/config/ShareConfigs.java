@@ -325,6 +325,6 @@ public final class ShareConfigs {
                 BOOLEAN,
                 false,
                 any(),
-                "Whether share groups can write dead letters to this topic. The user who configures them also needs WRITE on it. The two default dead-letter topics accept them unless this is set to false.");
+                "Whether share groups can write dead letters to this topic. The user who configures them also needs WRITE on it. The two default dead-letter topics accept them unless this is set to false or their prefix is empty.");
     }
 }

@@ -21,6 +21,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -60,6 +61,18 @@ class DeadLetterPermissionsTest {
                                 new AccessRules(ALLOW_EVERYONE, onBoth),
                                 Unauthenticated.REJECTED))
                 .isNull();
+    }
+
+    @Test
+    void onlyADefaultTopicWithAPrefixNeedsNoSetting() {
+        var noPrefix =
+                new ConfigChanged(ConfigResource.CONTROLLERS, ShareConfigs.DEAD_LETTER_PREFIX, "");
+        MetadataImage unprefixed = MetadataImage.EMPTY.evolve(noPrefix, 1);
+
+        assertThat(DeadLetterPermissions.needsNoSetting(MetadataImage.EMPTY, "dlq.queues"))
+                .isTrue();
+        assertThat(DeadLetterPermissions.isShared(unprefixed, "queues")).isTrue();
+        assertThat(DeadLetterPermissions.needsNoSetting(unprefixed, "queues")).isFalse();
     }
 
     private static Acl anonymousAcl(String topic) {

@@ -97,21 +97,18 @@ public final class GroupResets {
 
     void delete(Description group) {
         requireInactive(group);
-        if (!group.hasHadMembers()) {
-            requireLasting(
-                    group,
-                    view.committed(group.group()).keySet().stream().map(PlannedPartition::topic));
-        }
-        PlanRequest.ofThread().confirm(() -> deletion(group.group()));
+        PlanRequest.ofThread().confirm(() -> deletion(group));
         cluster.await(cluster.groupDirectory().delete(group.group()));
     }
 
-    private Plan deletion(String group) {
+    private Plan deletion(Description described) {
+        String group = described.group();
         Map<PlannedPartition, Long> offsets = view.committed(group);
         List<Effect> effects = new ArrayList<>(List.of(Effect.ofGroupDeletion(group, offsets)));
         if (!cluster.caller().now().isUnlimited()) {
             effects.add(Effect.HIDDEN_OFFSETS);
         }
+        effects.addAll(returnOf(described, offsets.keySet().stream().map(PlannedPartition::topic)));
         String token = new OffsetToken(offsets, Map.of()).toString();
         return Plan.of("delete_group", "consumer_group_id", group, "offsets", token)
                 .withEffects(() -> effects);
@@ -121,7 +118,6 @@ public final class GroupResets {
      * @param partitions partitions of the topic
      */
     void deleteOffsets(Description group, String topic, List<TopicPartition> partitions) {
-        requireLasting(group, Stream.of(topic));
         PlanRequest.ofThread().confirm(() -> offsetDeletion(group, topic, partitions));
         cluster.await(cluster.groupDirectory().deleteOffsets(group.group(), partitions));
     }
@@ -161,7 +157,20 @@ public final class GroupResets {
                 "This deletes the committed offsets of group %s in %s of %s."
                         .formatted(group.group(), Effect.count(targets.size(), "partition"), topic);
         return new Plan("delete_offsets", targets)
-                .withEffects(() -> List.of(new Effect(text, true)));
+                .withEffects(() ->
+                        Stream.concat(
+                                        Stream.of(new Effect(text, true)),
+                                        returnOf(group, Stream.of(topic)).stream())
+                                .toList());
+    }
+
+    /** A deletion is accepted, because the source may not have the group. */
+    private List<Effect> returnOf(Description group, Stream<String> topics) {
+        MetadataImage image = cluster.image();
+        return !group.hasHadMembers()
+                        && topics.anyMatch(topic -> MirrorConfigs.isMirrored(image, topic))
+                ? List.of(MirroredChanges.ofDeletion("Group " + group.group()))
+                : List.of();
     }
 
     /** Rejects a change of offsets in these topics that their mirror would undo. */

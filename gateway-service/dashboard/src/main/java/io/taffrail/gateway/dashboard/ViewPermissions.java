@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -142,6 +143,19 @@ public final class ViewPermissions {
             return finding;
         }
         Problem problem = finding.problem();
+        // What a mirror reports beyond a topic can name any group or user.
+        if (problem.page().equals("mirror")
+                && Objects.requireNonNullElse(problem.name(), "").isEmpty()) {
+            return Finding.of(
+                    finding.impact(),
+                    finding.key(),
+                    finding.brief(),
+                    problem.what(),
+                    problem.sinceMs(),
+                    "Only a super user can see the details.",
+                    problem.advice(),
+                    Finding.Page.of("mirror"));
+        }
         String group =
                 problem.page().equals("group") || problem.page().equals("queues")
                         ? problem.name()
