@@ -219,7 +219,7 @@ final class ProduceHandler implements ApiHandler {
     }
 
     /** The records are not validated, so only a super user may send them. */
-    private static void restore(
+    private void restore(
             Exchange exchange,
             ProduceOperation operation,
             PartitionProduceResponse partitionResponse,
@@ -233,6 +233,13 @@ final class ProduceHandler implements ApiHandler {
                             "only a super user can restore or mirror " + partition.id()));
             return;
         }
+        MetadataImage image = images.get();
+        Rejection rejection = EarlierPromotion.rejection(image, partition.id().topic(), records);
+        if (rejection != null) {
+            operation.reject(partitionResponse, rejection);
+            return;
+        }
+        boolean reportsSkips = image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.STANDBYS;
         exchange.frame().retain();
         operation.expectOneMore();
         partition.append(
@@ -241,7 +248,14 @@ final class ProduceHandler implements ApiHandler {
                         Acks.ALL,
                         exchange.receivedNs() + operation.request.timeoutMs() * 1_000_000L,
                         exchange.frame()::release,
-                        result -> operation.onResult(partitionResponse, partition, result),
+                        result -> {
+                            if (reportsSkips
+                                    && result instanceof Appended done
+                                    && done.isDuplicate()) {
+                                RestoredRecords.markSkipped(partitionResponse);
+                            }
+                            operation.onResult(partitionResponse, partition, result);
+                        },
                         null,
                         null,
                         exchange.asWriteSource()));

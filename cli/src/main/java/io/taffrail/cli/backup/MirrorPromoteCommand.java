@@ -49,7 +49,7 @@ final class MirrorPromoteCommand implements Callable<Integer> {
     @Option(
             names = "--force",
             description =
-                    "Also promote topics that cannot be finished, and report what may be missing. Without a source, that is all of them.")
+                    "Promote even if topics or other state cannot be finished, and report what may be missing. Without a source, nothing is finished.")
     private boolean isForced;
 
     @Option(

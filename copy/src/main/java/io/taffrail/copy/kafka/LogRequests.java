@@ -68,8 +68,16 @@ public final class LogRequests {
     public record Read(
             PartitionRef partition, int leaderEpoch, long offset, int lastEpoch, int bytesMax) {}
 
-    /** The offsets of a log after a write. */
-    public record Written(long startOffset, long endOffset) {}
+    /**
+     * The offsets of a log after a write.
+     *
+     * @param hasSkipped whether the broker reports that it already had some of the offsets
+     */
+    public record Written(long startOffset, long endOffset, boolean hasSkipped) {
+        public Written(long startOffset, long endOffset) {
+            this(startOffset, endOffset, false);
+        }
+    }
 
     /** A response names a topic by either its name or its id. */
     private record Key(Object topic, int partition) {}
@@ -254,7 +262,10 @@ public final class LogRequests {
                         new Outcome<>(
                                 each.errorCode(),
                                 each.errorMessage(),
-                                new Written(each.logStartOffset(), each.baseOffset())));
+                                new Written(
+                                        each.logStartOffset(),
+                                        each.baseOffset(),
+                                        RestoredRecords.areSkipped(each))));
             }
         }
         return complete(batches.keySet(), found, each -> new Key(each.topicId(), each.number()));

@@ -82,9 +82,14 @@ public final class TopicChanges {
     }
 
     public Map<String, String> configure(Collection<Change> changes) throws IOException {
+        return configure(changes, false);
+    }
+
+    public Map<String, String> configure(Collection<Change> changes, boolean isDryRun)
+            throws IOException {
         Map<String, String> rejected = new TreeMap<>();
         for (List<Change> some : windows(changes)) {
-            var request = new IncrementalAlterConfigsRequestData();
+            var request = new IncrementalAlterConfigsRequestData().setValidateOnly(isDryRun);
             some.forEach(each ->
                     request.resources()
                             .add(

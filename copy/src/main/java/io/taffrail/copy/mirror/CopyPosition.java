@@ -1,6 +1,7 @@
 package io.taffrail.copy.mirror;
 
 import io.taffrail.copy.kafka.LogRequests.Written;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import io.taffrail.kernel.runtime.Moment;
@@ -28,6 +29,9 @@ record CopyPosition(
     static final int UNKNOWN = MirrorStatus.UNKNOWN;
 
     private static final String REMEDY = " Delete the topic in the target to copy it again.";
+
+    private static final String SCHEMAS_REMEDY =
+            " An interrupted forced promotion has the same effect. " + MirroredTopic.SCHEMAS_REMEDY;
 
     /** Kafka Streams deletes these records as soon as it has processed them. */
     private static final String PURGED_SUFFIX = "-repartition";
@@ -215,6 +219,11 @@ record CopyPosition(
                 source);
     }
 
+    /** After a write, the target has records that need not be the ones that were sent. */
+    CopyPosition toCompare(Written log) {
+        return with(true, copied, new Range(log.startOffset(), log.endOffset()), source);
+    }
+
     /**
      * Whether the last batch is not the one that was copied. Only this shows a different
      * transaction marker.
@@ -247,8 +256,9 @@ record CopyPosition(
                         read));
     }
 
-    CopyPosition diverged(String sentence) {
-        return with(new Problem(Problem.Kind.DIVERGENCE, sentence + REMEDY));
+    CopyPosition diverged(String topic, String sentence) {
+        String remedy = topic.equals(StateTopics.SCHEMAS) ? SCHEMAS_REMEDY : REMEDY;
+        return with(new Problem(Problem.Kind.DIVERGENCE, sentence + remedy));
     }
 
     /** The source has deleted the records from the target's end to that offset. */

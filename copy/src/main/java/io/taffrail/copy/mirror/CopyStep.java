@@ -11,6 +11,7 @@ import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.mirror.CopyPosition.Phase;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Limits;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.runtime.Moment;
 import io.taffrail.protocol.client.NodeAddress;
 import java.io.IOException;
@@ -360,6 +361,7 @@ final class CopyStep {
     private static void onTruncated(Item item) {
         item.position =
                 item.position.diverged(
+                        item.target.topic(),
                         "The source has lost records before offset %d, which the target has."
                                 .formatted(item.position.target().end()));
     }
@@ -428,6 +430,7 @@ final class CopyStep {
         if (differs(item, original, copy, to)) {
             item.position =
                     position.diverged(
+                            item.target.topic(),
                             "The source has lost records before offset %d, and has others in their place."
                                     .formatted(to));
         } else {
@@ -486,7 +489,14 @@ final class CopyStep {
 
     private static void onWritten(Item item, RestoredBatches log, Written written) {
         item.mayContinue |= item.chunk == null;
+        // The target keeps the batches that it has. Below level 9 it does not say so, and a forced
+        // promotion writes its own to the schemas.
+        boolean mayBeForeign =
+                written.hasSkipped() || item.target.topic().equals(StateTopics.SCHEMAS);
         item.position =
-                item.position.written(item.chunk, log.nextOffset(), log.newestMs(), written);
+                item.chunk != null && mayBeForeign
+                        ? item.position.toCompare(written)
+                        : item.position.written(
+                                item.chunk, log.nextOffset(), log.newestMs(), written);
     }
 }

@@ -36,7 +36,16 @@ final class Fence {
         this.notes = notes;
     }
 
+    /** Fails if the target would reject the promotion, and changes nothing. */
+    void check(List<MirroredTopic> topics) {
+        promote(topics, true);
+    }
+
     void promote(List<MirroredTopic> topics) {
+        promote(topics, false);
+    }
+
+    private void promote(List<MirroredTopic> topics, boolean isDryRun) {
         Map<String, String> rejected =
                 router.retry(
                         "promote the topics",
@@ -52,7 +61,7 @@ final class Fence {
                                 }
                                 changes.add(promotionOf(topic, image));
                             }
-                            return new TopicChanges(router).configure(changes);
+                            return new TopicChanges(router).configure(changes, isDryRun);
                         });
         if (!rejected.isEmpty()) {
             throw new CopyException(

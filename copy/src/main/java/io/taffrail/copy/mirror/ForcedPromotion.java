@@ -8,6 +8,7 @@ import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +38,11 @@ public final class ForcedPromotion {
                 selected.stream().filter(topic -> !topic.isPromoted()).toList();
         Map<PartitionRef, Long> ends = Map.of();
         if (!isDryRun) {
-            topics.forEach(topic -> reserveSchemaIds(router, topic, run));
             var fence = new Fence(router, new Notes(notes));
+            reserveSchemaIds(router, fence, topics, topics, run);
             fence.promote(topics);
             ends = fence.await(selected);
+            new PromotedTopics(router, run, new Notes(notes)).remember(selected);
         }
         try {
             return TopicStatus.readOf(router, topics, ends, run);
@@ -54,29 +56,52 @@ public final class ForcedPromotion {
     }
 
     /**
-     * Copied records can refer to schemas that were not copied. New ones must not get their ids.
+     * Copied records can refer to schemas that were not copied. New ones must not get their ids, so
+     * this cannot follow the fence. It ends the copy of the schemas, so the fence is checked first.
+     *
+     * @param unfinished those of the topics that may lack records
      */
-    static void reserveSchemaIds(Router router, MirroredTopic schemas, Run run) {
-        if (!schemas.name().equals(StateTopics.SCHEMAS)) {
-            return;
+    static void reserveSchemaIds(
+            Router router,
+            Fence fence,
+            List<MirroredTopic> topics,
+            List<MirroredTopic> unfinished,
+            Run run) {
+        for (MirroredTopic topic : unfinished) {
+            if (topic.name().equals(StateTopics.SCHEMAS)) {
+                fence.check(topics);
+                appendMargin(router, topic, run);
+            }
         }
+    }
+
+    private static void appendMargin(Router router, MirroredTopic schemas, Run run) {
         var logs = new Logs(router);
         var margin = new SchemaIdMargin();
         PartitionRef partition = PartitionRef.allOf(schemas.image()).getFirst();
         long offset = 0;
         long endOffset = logs.restore(partition, ByteBuffer.allocate(0));
-        do {
+        var sent = new BatchHeader();
+        for (boolean hasSent = false; ; hasSent = true) {
             while (offset < endOffset) {
                 Chunk chunk =
                         Chunk.of(
                                 partition,
                                 logs.fetch(partition, offset, -1, run.limits().objectBytes()),
                                 offset);
+                // A running mirror may have taken that offset, and the write was then skipped.
+                if (hasSent
+                        && chunk.containing(sent.baseOffset()) instanceof Chunk.Batch found
+                        && found.crc() == sent.crc()) {
+                    return;
+                }
                 chunk.records().forEach(margin::add);
                 offset = chunk.endOffset();
             }
-            endOffset = logs.restore(partition, margin.batchAt(offset, run.nowMs()));
-            // A running mirror may have taken that offset.
-        } while (endOffset != offset + 1);
+            ByteBuffer batch = margin.batchAt(offset, run.nowMs());
+            // Brokers reject one without an epoch, which an earlier release sends.
+            sent.wrap(batch, 0).partitionLeaderEpoch(0);
+            endOffset = logs.restore(partition, batch);
+        }
     }
 }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends the idempotency keys of a Taffrail source to the target's own. A key is copied only after
@@ -41,8 +42,8 @@ final class KeyCopy {
     /** Waits for the records that the source has now. */
     @FunctionalInterface
     interface Records {
-        /** Returns false if they will not be copied. */
-        boolean await() throws IOException;
+        /** Returns null once they are copied, and otherwise the result of the round. */
+        @Nullable Round await() throws IOException;
     }
 
     KeyCopy(Clusters clusters, StatusLog statusLog) {
@@ -64,8 +65,8 @@ final class KeyCopy {
         if (ends.isEmpty()) {
             return round;
         }
-        if (!records.await()) {
-            return Round.OFF;
+        if (records.await() instanceof Round withheld) {
+            return withheld;
         }
         Map<String, String> settings =
                 new TreeMap<>(image.configs(ConfigResource.topic(topic.name())));

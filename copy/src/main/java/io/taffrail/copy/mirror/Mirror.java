@@ -19,10 +19,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +45,7 @@ public final class Mirror {
     private final int workers;
     private final Run run;
     private final Tasks tasks;
+    private final PromotedTopics promoted;
 
     /**
      * @param action {@code create}, {@code continue} or {@code skip}
@@ -83,13 +84,15 @@ public final class Mirror {
         this.workers = workers;
         this.run = run;
         this.tasks = new Tasks(run, clusters.notes());
+        this.promoted = new PromotedTopics(clusters.router(), run, clusters.notes());
     }
 
     /** Returns after {@link #stop}. It throws only if it cannot start. */
     public void run() {
         run.progress().describe("starting the mirror");
         Router.Metadata target = connect();
-        try (var copier = new Copier(clusters, target, options::copies, workers, tasks)) {
+        promoted.forget(clusters.source().layout(), options.topics());
+        try (var copier = new Copier(clusters, target, this::copies, workers, tasks)) {
             List<Kind> kinds =
                     new ArrayList<>(
                             List.of(Kind.RECORDS, Kind.GROUPS, Kind.QUEUES, Kind.IDEMPOTENCY_KEYS));
@@ -130,6 +133,21 @@ public final class Mirror {
     /** Any thread can call it. */
     public void stop() {
         tasks.stop();
+    }
+
+    /** A promoted topic belongs to the target's operators, and stays deleted. */
+    private boolean copies(String topic) {
+        if (!options.copies(topic)) {
+            return false;
+        }
+        boolean isDeleted = promoted.contains(clusters.source().layout(), topic);
+        if (isDeleted) {
+            clusters.notes()
+                    .add(
+                            "Topic %s is not copied, because it was promoted and then deleted. To copy it again, start a mirror with --topics %s."
+                                    .formatted(topic, topic));
+        }
+        return !isDeleted;
     }
 
     private Router.Metadata connect() {
@@ -207,23 +225,42 @@ public final class Mirror {
         }
     }
 
-    /** Once a topic is promoted, a key of the source can refer to records that are never copied. */
     private Round copyKeys(KeyCopy keys, Copier copier) throws IOException {
-        KeyCopy.Records areMirrored =
-                () -> MirroredTopic.firstMoved(clusters, copier.statusLog().statuses()) == null;
-        if (!clusters.source().isTaffrail() || !areMirrored.await()) {
+        if (!clusters.source().isTaffrail() || hasPromotedTopic(copier)) {
             return Round.OFF;
         }
         return keys.copy(() -> {
             Moment read = run.now();
+            Round withheld = withheldKeys(copier);
+            if (withheld != null) {
+                return withheld;
+            }
             while (!copier.hasReached(read) || !haveOthersReached(read, copier.statusLog())) {
                 if (tasks.isStopped()) {
                     throw new IOException("the mirror is stopping");
                 }
                 tasks.pause(PartitionCopies.POLL_MS / 2);
             }
-            return areMirrored.await();
+            KeyedRecords.requireAllPartitions(clusters);
+            // A partition that stops also ends the wait.
+            return withheldKeys(copier);
         });
+    }
+
+    /** Once a topic is promoted, a key of the source can refer to records that are never copied. */
+    private boolean hasPromotedTopic(Copier copier) throws IOException {
+        return MirroredTopic.firstMoved(clusters, copier.statusLog().statuses()) != null
+                || KeyedRecords.topics(clusters).stream().anyMatch(MirroredTopic::isPromoted);
+    }
+
+    private @Nullable Round withheldKeys(Copier copier) throws IOException {
+        if (hasPromotedTopic(copier)) {
+            return Round.OFF;
+        }
+        String why =
+                KeyedRecords.obstacle(
+                        clusters, copier.statusLog().statuses(), copier.copies().views());
+        return why == null ? null : new Round(MirrorStatus.UNKNOWN, List.of(why));
     }
 
     /** Whether the mirrors of the source's other topics have the records as of that time. */
@@ -235,12 +272,13 @@ public final class Mirror {
                         !topic.isPromoted()
                                 && topic.isFrom(source)
                                 && !options.copies(topic.name()))
-                .map(topic -> Optional.ofNullable(log.statuses().get(topic.image().id())))
-                .allMatch(status -> status.filter(each -> hasReached(each, time)).isPresent());
+                .allMatch(topic -> hasReached(topic, log.statuses().get(topic.image().id()), time));
     }
 
-    private static boolean hasReached(MirrorStatus status, Moment time) {
-        return status.partitions().stream()
+    private static boolean hasReached(
+            MirroredTopic topic, @Nullable MirrorStatus status, Moment time) {
+        return PartitionRef.allOf(topic.image()).stream()
+                .map(partition -> PartitionCopies.statusOf(partition, status))
                 .allMatch(each ->
                         each.copiedUpToMs() >= time.wallMs()
                                 || MirroredTopic.stops(each.problem()));
@@ -249,7 +287,9 @@ public final class Mirror {
     /** Changes nothing. */
     public Plan plan() {
         Router.Metadata target = connect();
-        var copier = new Copier(clusters, target, options::copies, workers, tasks);
+        Predicate<String> isCopied =
+                name -> options.topics().contains(name) ? options.copies(name) : copies(name);
+        var copier = new Copier(clusters, target, isCopied, workers, tasks);
         TopicPlan plan =
                 clusters.source()
                         .retry(

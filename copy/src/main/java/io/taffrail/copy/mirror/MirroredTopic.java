@@ -6,6 +6,7 @@ import io.taffrail.copy.kafka.Router;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
@@ -28,6 +29,9 @@ record MirroredTopic(
         String sourceTopicId,
         boolean isPromoted,
         boolean isCompacted) {
+
+    static final String SCHEMAS_REMEDY =
+            "The schemas cannot be deleted in the target. Keep them with `taffrail mirror promote --force --topics _schemas`, or mirror into a new cluster.";
 
     /** In the order of their names. */
     static List<MirroredTopic> allIn(Router.Metadata target) {
@@ -89,7 +93,7 @@ record MirroredTopic(
         return source.clusterId() + "/" + idOf(topic);
     }
 
-    private static String idOf(PublicCluster.Topic topic) {
+    static String idOf(PublicCluster.Topic topic) {
         return topic.partition(0).hasTopicId() ? topic.id().toString() : "";
     }
 
@@ -115,13 +119,20 @@ record MirroredTopic(
         if (in(source) != null) {
             return null;
         }
+        boolean isSchemas = name().equals(StateTopics.SCHEMAS);
         return source.topics().containsKey(name())
                 ? new Problem(
                         Problem.Kind.SOURCE_RECREATED,
-                        "The source has deleted the topic and created it again. Delete it in the target to copy the new one.")
+                        "The source has deleted the topic and created it again. "
+                                + (isSchemas
+                                        ? SCHEMAS_REMEDY
+                                        : "Delete it in the target to copy the new one."))
                 : new Problem(
                         Problem.Kind.SOURCE_DELETED,
-                        "The source has deleted the topic, or no longer lets this user describe it. Delete it in the target, or keep it with `taffrail mirror promote --force --topics %s`."
-                                .formatted(name()));
+                        "The source has deleted the topic, or no longer lets this user describe it. "
+                                + (isSchemas
+                                        ? SCHEMAS_REMEDY
+                                        : "Delete it in the target, or keep it with `taffrail mirror promote --force --topics %s`."
+                                                .formatted(name())));
     }
 }

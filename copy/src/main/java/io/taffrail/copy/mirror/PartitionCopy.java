@@ -213,7 +213,7 @@ final class PartitionCopy {
             suspected = suspected == null || reached.msSince(suspected) > 0 ? reached : suspected;
         } else if (difference != null) {
             revoke();
-            position = position.diverged(difference);
+            position = position.diverged(target.topic(), difference);
         } else {
             copiedUpToMs = reached.wallMs();
         }

@@ -15,12 +15,14 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
+import io.taffrail.kernel.runtime.Moment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +32,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes mirrored topics writable. Nothing but the last step is irreversible, and that step is
@@ -84,7 +88,7 @@ public final class Promotion {
     }
 
     /**
-     * Like {@link #promote}, but partitions that have stopped and groups that cannot be copied are
+     * Like {@link #promote}, but partitions that have stopped and whatever cannot be copied are
      * left as they are. Everything else is finished first.
      */
     public List<Forced> finishAndForce(long idleMs, int workers, boolean isDryRun) {
@@ -119,23 +123,24 @@ public final class Promotion {
                 topics.stream()
                         .map(MirroredTopic::name)
                         .collect(Collectors.toCollection(TreeSet::new));
+        var promoted = new PromotedTopics(clusters.router(), run, clusters.notes());
         if (topics.isEmpty()) {
             new Fence(clusters.router(), clusters.notes()).await(selected);
+            if (!isDryRun) {
+                promoted.remember(selected);
+            }
+            requireAllTopics(selected, promoted);
             return List.of();
         }
-        Set<String> others = unmirrored(source, options, selected);
-        if (!others.isEmpty()) {
-            clusters.notes()
-                    .add(
-                            "These topics of the source are not mirrored: %s."
-                                    .formatted(Names.listed(others)));
-        }
+        requireAllTopics(selected, promoted);
         var tasks = new Tasks(run, clusters.notes());
         try (var copier = new Copier(clusters, target, names::contains, workers, tasks)) {
             var positions = new PositionCopy(clusters, options, copier.copies());
             Activity first = read(topics, positions);
             long idleUntilMs = run.stopwatchMs() + idleMs;
             requireIdle(first, first);
+            copier.statusLog().read();
+            requireCopied(obstacles(copier.statusLog(), names));
             if (!isDryRun) {
                 copier.start(null);
             }
@@ -151,22 +156,88 @@ public final class Promotion {
                                     () -> positions.onlyInTarget(first.groups(), names::contains)));
             if (isDryRun) {
                 preview(topics, positions, first.groups());
+                previewKeys(copier.statusLog());
                 return topics;
             }
             awaitCopy(copier.copies(), first.ends(), tasks);
             copyRest(copier, positions, first);
+            copyKeys(copier, names, workers);
             Activity last = read(topics, positions);
             requireIdle(first, last);
+            requireAllTopics(selected, promoted);
             run.progress().begin("promoting", 0);
-            if (isForced) {
-                keepStatus(copier, topics);
-            }
             var fence = new Fence(clusters.router(), clusters.notes());
+            Map<UUID, MirrorStatus> statuses = keepStatus(copier);
+            List<MirroredTopic> unfinished =
+                    topics.stream()
+                            .filter(topic ->
+                                    isForced
+                                            && MirroredTopic.hasStopped(
+                                                    statuses.get(topic.image().id())))
+                            .toList();
+            ForcedPromotion.reserveSchemaIds(clusters.router(), fence, topics, unfinished, run);
             fence.promote(topics);
             tasks.stop();
+            promoted.remember(selected);
             fence.await(selected);
             noteWebhooks(names);
             return topics;
+        }
+    }
+
+    private void requireAllTopics(List<MirroredTopic> mirrored, PromotedTopics promoted) {
+        Layout source = clusters.source().awaitLayout();
+        Set<String> missing = unmirrored(source, options, mirrored);
+        missing.removeIf(name -> promoted.contains(source, name));
+        if (!missing.isEmpty()) {
+            requireCopied(
+                    List.of(
+                            "These topics of the source are not mirrored: %s. Copy them with `taffrail mirror run`, or leave them out with --exclude or --topics."
+                                    .formatted(Names.listed(missing))));
+        }
+    }
+
+    /** What keeps access control or webhooks from being copied. It changes nothing. */
+    private Set<String> obstacles(StatusLog log, Set<String> topics) {
+        Set<String> problems = new LinkedHashSet<>(copyAccess(log, true));
+        if (options.withUsers()) {
+            problems.addAll(
+                    clusters.source().retry("read the webhooks", () -> webhookObstacles(topics)));
+        }
+        return problems;
+    }
+
+    private List<String> webhookObstacles(Set<String> topics) throws IOException {
+        MetadataImage source = clusters.primary().read();
+        MetadataImage target = clusters.router().image();
+        if (source == null) {
+            List<String> why = Stream.ofNullable(clusters.primary().obstacle()).toList();
+            if (Primary.isStandby(target)) {
+                return why;
+            }
+            // Lower levels copy only what Kafka has.
+            why.forEach(clusters.notes()::add);
+            return List.of();
+        }
+        if (source.access().webhooks().isEmpty()) {
+            return List.of();
+        }
+        Trust trust = Trust.of(clusters.primary().router(), clusters.router());
+        var plan = new QueuePlan(target, clusters.source().layout().clusterId(), Map.of());
+        plan.planWebhooks(
+                source.access().webhooks(),
+                id -> topics.contains(id.topic()) && options.selectsGroup(id.group()),
+                webhook -> trust.objection(webhook.creator().principal()));
+        return plan.problems;
+    }
+
+    private void requireCopied(Collection<String> problems) {
+        if (isForced) {
+            problems.forEach(clusters.notes()::add);
+        } else if (!problems.isEmpty()) {
+            throw new CopyException(
+                    "Nothing was promoted, because the target would be incomplete. Resolve this, or accept it with --force.%n  %s",
+                    firstOf(problems));
         }
     }
 
@@ -193,16 +264,12 @@ public final class Promotion {
                         .retry("read the groups of the target", () -> positions.preview(groups)));
     }
 
-    /**
-     * The status of a promoted topic shows why it was forced, and whether records may be missing.
-     */
-    private void keepStatus(Copier copier, List<MirroredTopic> topics) {
+    /** The status of a promoted topic shows where its copy ended, and why it was forced. */
+    private Map<UUID, MirrorStatus> keepStatus(Copier copier) {
         var log = new StatusLog(clusters.router(), run);
         Map<UUID, MirrorStatus> statuses = copier.copies().statuses(run.now(), log.read());
         log.write(statuses);
-        topics.stream()
-                .filter(topic -> MirroredTopic.hasStopped(statuses.get(topic.image().id())))
-                .forEach(topic -> ForcedPromotion.reserveSchemaIds(clusters.router(), topic, run));
+        return statuses;
     }
 
     private void noteWebhooks(Set<String> topics) {
@@ -442,20 +509,97 @@ public final class Promotion {
         requireAllGroups(groups.round().problems());
         noteGroups(groups);
         copyQueues(copier.copies(), source.queues().topics());
-        var keys = new KeyCopy(clusters, copier.statusLog());
-        router.retry("copy the idempotency keys", () -> keys.copy(() -> true));
         router.retry(
                 "copy the log start offsets",
                 () -> {
                     positions.moveStarts(copier.copies().views());
                     return true;
                 });
-        if (options.withAcls()) {
-            var access = new AccessCopy(clusters, options, copier.statusLog(), false);
-            router.retry("copy the access control", () -> access.copy().orThrow())
-                    .problems()
-                    .forEach(clusters.notes()::add);
+        requireCopied(copyAccess(copier.statusLog(), false));
+    }
+
+    /** Returns the problems. */
+    private List<String> copyAccess(StatusLog log, boolean isDryRun) {
+        if (!options.withAcls()) {
+            return List.of();
         }
+        var access = new AccessCopy(clusters, options, log, isDryRun);
+        return clusters.router()
+                .retry("copy the access control", () -> access.copy().orThrow())
+                .problems();
+    }
+
+    private void copyKeys(Copier copier, Set<String> promoted, int workers) {
+        var keys = new KeyCopy(clusters, copier.statusLog());
+        requireCopied(
+                clusters.source()
+                        .retry(
+                                "copy the idempotency keys",
+                                () -> keys.copy(() -> awaitKeyedRecords(copier, promoted, workers)))
+                        .problems());
+    }
+
+    /** A key can refer to any topic, so those that stay mirrored are brought up to date too. */
+    private @Nullable Round awaitKeyedRecords(Copier copier, Set<String> promoted, int workers)
+            throws IOException {
+        Moment read = run.now();
+        Router.Metadata target = clusters.router().refresh();
+        String why =
+                KeyedRecords.obstacle(
+                        clusters, copier.statusLog().statuses(), copier.copies().views());
+        if (why != null) {
+            return withheld(why);
+        }
+        Set<String> others =
+                KeyedRecords.topics(clusters).stream()
+                        .filter(topic -> !topic.isPromoted() && !promoted.contains(topic.name()))
+                        .map(MirroredTopic::name)
+                        .collect(Collectors.toCollection(TreeSet::new));
+        var tasks = new Tasks(run, clusters.notes());
+        try (var rest = new Copier(clusters, target, others::contains, workers, tasks)) {
+            if (!others.isEmpty()) {
+                rest.start(null);
+            }
+            while (!copier.hasReached(read) || !(others.isEmpty() || rest.hasReached(read))) {
+                tasks.throwIfFailed();
+                if (run.now().msSince(read) > run.limits().timeoutMs()) {
+                    return withheld(
+                            KeyedRecords.problem(
+                                    "not all mirrored topics have caught up within %d ms (--timeout), as `taffrail mirror status` shows"
+                                            .formatted(run.limits().timeoutMs())));
+                }
+                tasks.pause(POLL_MS);
+            }
+            clusters.router().refresh();
+            KeyedRecords.requireAllPartitions(clusters);
+            why =
+                    KeyedRecords.obstacle(
+                            clusters,
+                            copier.statusLog().statuses(),
+                            Stream.of(copier, rest)
+                                    .flatMap(each -> each.copies().views().stream())
+                                    .toList());
+            return why == null ? null : withheld(why);
+        }
+    }
+
+    private void previewKeys(StatusLog log) {
+        KeyCopy.Records never =
+                () ->
+                        KeyedRecords.obstacle(clusters, log.statuses(), List.of())
+                                        instanceof String why
+                                ? withheld(why)
+                                : Round.OFF;
+        requireCopied(
+                clusters.source()
+                        .retry(
+                                "read the idempotency keys",
+                                () -> new KeyCopy(clusters, log).copy(never))
+                        .problems());
+    }
+
+    private static Round withheld(String why) {
+        return new Round(MirrorStatus.UNKNOWN, List.of(why));
     }
 
     /**

@@ -65,6 +65,10 @@ public final class MirrorSimulation {
     private final Site target;
     private final TargetTraffic traffic;
     private final KeyedWrites keyed;
+
+    /** Whether a stopped topic holds back the idempotency keys, which takes a forced promotion. */
+    private boolean areKeysWithheld;
+
     private int sweptSteps;
     private int crashes;
     private int records;
@@ -248,9 +252,16 @@ public final class MirrorSimulation {
     private @Nullable String promote(MirrorOptions options, int crashStep, long idleMs) {
         return attempt(
                 crashStep,
-                command ->
-                        new Promotion(command.source, command.target, options, command.run, _ -> {})
-                                .promote(idleMs, workers, false));
+                command -> {
+                    var promotion =
+                            new Promotion(
+                                    command.source, command.target, options, command.run, _ -> {});
+                    if (areKeysWithheld) {
+                        promotion.finishAndForce(idleMs, workers, false);
+                    } else {
+                        promotion.promote(idleMs, workers, false);
+                    }
+                });
     }
 
     private void promoteTooEarly() {
@@ -282,7 +293,10 @@ public final class MirrorSimulation {
         for (int failures = 0; !isPromoted.get(); ) {
             String failure = promote(options(stopped.keySet()), crashStep(200), 0);
             isPromoted.set(failure == null);
-            if (failure != null && !failure.isEmpty() && !excludeStopped(failure)) {
+            if (failure != null
+                    && !failure.isEmpty()
+                    && !excludeStopped(failure)
+                    && !acceptWithheldKeys(failure)) {
                 Violation.require(
                         ++failures < 4, "a promotion fails in healthy clusters: " + failure);
                 source.sleeper.sleep(2_000);
@@ -303,6 +317,17 @@ public final class MirrorSimulation {
                                     line.replaceFirst(".*?: ", "")));
         }
         return stopped.size() > before;
+    }
+
+    private boolean acceptWithheldKeys(String failure) {
+        String cause = "keys are not copied, because the copy of topic %s has stopped";
+        boolean isAccepted =
+                !areKeysWithheld
+                        && stopped.keySet().stream()
+                                .filter(Clients::isCompacted)
+                                .anyMatch(topic -> failure.contains(cause.formatted(topic)));
+        areKeysWithheld |= isAccepted;
+        return isAccepted;
     }
 
     private void check() {
@@ -335,7 +360,7 @@ public final class MirrorSimulation {
                         Objects.requireNonNull(statuses.get(name)).partitions().get(i).problem());
             }
         }
-        if (release == Release.TAFFRAIL) {
+        if (release == Release.TAFFRAIL && !areKeysWithheld) {
             keyed.requireAllIn(traffic.copiedKeys());
         }
         checkVerification();

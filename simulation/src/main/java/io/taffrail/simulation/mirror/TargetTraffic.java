@@ -36,6 +36,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 final class TargetTraffic {
 
     private final Site site;
+    private final Map<UUID, TopicImage> topics = new HashMap<>();
     private final Map<PartitionRef, Long> ends = new HashMap<>();
     private final Map<PartitionRef, Set<Long>> sent = new HashMap<>();
     private final Map<PartitionRef, Long> neededFrom = new HashMap<>();
@@ -78,7 +79,11 @@ final class TargetTraffic {
     }
 
     private PartitionRef partition(Uuid topicId, int number) {
-        TopicImage topic = Objects.requireNonNull(site.image().topic(WireIds.java(topicId)));
+        // A mirror can still refer to a topic that has just been deleted.
+        TopicImage topic =
+                topics.computeIfAbsent(
+                        WireIds.java(topicId),
+                        id -> Objects.requireNonNull(site.image().topic(id)));
         return new PartitionRef(topic.id(), topic.name(), number);
     }
 

@@ -147,7 +147,7 @@ final class Appender {
                     switch (request.origin()) {
                         case RESTORE -> restore(request.batches(), leaderEpoch, nowMs);
                         // No transaction has records here, and its coordinator must not wait.
-                        case MARKER, NEXT_EPOCH_MARKER -> atEnd(0);
+                        case MARKER, NEXT_EPOCH_MARKER -> atEnd(0, false);
                         case CLIENT, NEXT_EPOCH_CLIENT, CONFIRMED_CLIENT, COORDINATOR -> readOnly();
                     };
         }
@@ -200,17 +200,17 @@ final class Appender {
                         batches.slice(first, batches.limit() - first),
                         FreeSpace.Writer.PRODUCER,
                         nowMs);
-        return result instanceof Rejected ? result : atEnd(newRecords);
+        return result instanceof Rejected ? result : atEnd(newRecords, first > batches.position());
     }
 
     /** Reports the log end offset, and is acknowledged once the whole log is replicated. */
-    private Appended atEnd(long newRecords) {
+    private Appended atEnd(long newRecords, boolean hasSkipped) {
         return new Appended(
                 state.endOffset(),
                 state.endOffset() - 1,
                 BatchHeader.NO_TIMESTAMP,
                 state.logStartOffset(),
-                false,
+                hasSkipped,
                 newRecords);
     }
 

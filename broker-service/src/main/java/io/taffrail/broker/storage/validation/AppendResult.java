@@ -12,8 +12,8 @@ public sealed interface AppendResult {
      * @param firstOffset {@link #UNKNOWN_OFFSET} for a duplicate whose offsets are no longer known
      * @param lastOffset for such a duplicate, an offset at or before which it ends
      * @param logAppendTimeMs the timestamp assigned to the records, or -1 if they keep their own
-     * @param isDuplicate whether the batch was appended earlier; the offsets are then the original
-     *     ones
+     * @param isDuplicate for a restore, whether a batch was skipped. Otherwise, whether the batch
+     *     was appended earlier; the offsets are then the original ones
      * @param newRecords how many records the request added to the log
      */
     record Appended(

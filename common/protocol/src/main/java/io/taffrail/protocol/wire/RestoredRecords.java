@@ -1,6 +1,8 @@
 package io.taffrail.protocol.wire;
 
+import java.util.List;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
@@ -20,7 +22,20 @@ public final class RestoredRecords {
     }
 
     public static boolean areIn(ProduceRequestData request) {
-        for (RawTaggedField field : request.unknownTaggedFields()) {
+        return hasTag(request.unknownTaggedFields());
+    }
+
+    /** The log already had offsets of the request, and kept its own batches there. */
+    public static void markSkipped(PartitionProduceResponse response) {
+        response.unknownTaggedFields().add(new RawTaggedField(TAG, new byte[0]));
+    }
+
+    public static boolean areSkipped(PartitionProduceResponse response) {
+        return hasTag(response.unknownTaggedFields());
+    }
+
+    private static boolean hasTag(List<RawTaggedField> fields) {
+        for (RawTaggedField field : fields) {
             if (field.tag() == TAG) {
                 return true;
             }
