@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,7 @@ final class DownloadCache<V> {
     private final SharedPool memory;
     private final long unreadBytesMax;
     private final int entriesMin;
+    private final Consumer<V> onEvicted;
     private final Clock clock;
     private final Loop timers;
 
@@ -89,10 +91,12 @@ final class DownloadCache<V> {
     /**
      * @param entriesMin how many parts one read needs together, however large they are
      */
-    DownloadCache(SharedPool memory, int entriesMin, Clock clock, Loop timers) {
+    DownloadCache(
+            SharedPool memory, int entriesMin, Consumer<V> onEvicted, Clock clock, Loop timers) {
         this.memory = memory;
         this.unreadBytesMax = memory.bytesMax() / 4 * 3;
         this.entriesMin = entriesMin;
+        this.onEvicted = onEvicted;
         this.clock = clock;
         this.timers = timers;
     }
@@ -287,6 +291,9 @@ final class DownloadCache<V> {
         removeUnread(entry);
         consumed.remove(entry);
         admitted.remove(entry.download.part);
+        if (entry.value != null) {
+            onEvicted.accept(entry.value);
+        }
         memory.release(entry.download.heapBytes);
     }
 

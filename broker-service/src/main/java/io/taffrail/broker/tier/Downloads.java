@@ -39,8 +39,9 @@ final class Downloads {
     private final TierCounters counters;
     private final Clock clock;
     private final RateLimit rate;
+    private final Chunks chunks;
     final DownloadCache<TierIndex> indexes;
-    final DownloadCache<Block> blocks;
+    final DownloadCache<CachedBlock> blocks;
     private final AtomicLong nextLogMs = new AtomicLong(Long.MIN_VALUE);
 
     private interface Decoder<V> {
@@ -53,16 +54,22 @@ final class Downloads {
         this.refreshMetadata = ports.refreshMetadata();
         this.counters = counters;
         this.clock = ports.clock();
+        this.chunks = new Chunks(Math.max(64, ports.limits().blockBytes() / 64));
         this.rate = new RateLimit(ports.downloadBytesPerSecond(), clock, ports.loop());
         this.indexes =
                 new DownloadCache<>(
                         ports.pools().apply(NodeMemory.Use.REMOTE_INDEXES),
                         INDEXES_MIN,
+                        _ -> {},
                         clock,
                         ports.loop());
         this.blocks =
                 new DownloadCache<>(
-                        ports.pools().apply(NodeMemory.Use.REMOTE_RECORDS), 1, clock, ports.loop());
+                        ports.pools().apply(NodeMemory.Use.REMOTE_RECORDS),
+                        1,
+                        CachedBlock::onEvicted,
+                        clock,
+                        ports.loop());
     }
 
     Download<TierIndex> index(String folder, ObjectName name, int length) {
@@ -77,7 +84,7 @@ final class Downloads {
                                 bytes -> TierIndex.of(bytes, length)));
     }
 
-    Download<Block> block(String folder, Extent extent) {
+    Download<CachedBlock> block(String folder, Extent extent) {
         var part = new Part(folder, extent.object(), extent.position());
         return new Download<>(
                 part,
@@ -91,7 +98,7 @@ final class Downloads {
                                                         part.key(),
                                                         extent.position(),
                                                         extent.length())),
-                                bytes -> Block.of(extent, bytes)));
+                                bytes -> new CachedBlock(extent, bytes, chunks)));
     }
 
     /** An index, and the producer snapshot that follows it in its object. */

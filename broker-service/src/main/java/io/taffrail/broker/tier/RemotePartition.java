@@ -81,7 +81,8 @@ public final class RemotePartition {
     }
 
     Block block(Extent extent, boolean mayDownload) throws IOException {
-        return get(downloads.blocks, downloads.block(folder, extent), mayDownload);
+        Block block = get(downloads.blocks, downloads.block(folder, extent), mayDownload).open();
+        return block != null ? block : block(extent, mayDownload);
     }
 
     private <V> V get(DownloadCache<V> cache, Download<V> download, boolean mayDownload)

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DownloadCacheTest {
     private final VirtualTime time = new VirtualTime();
     private final SharedPool memory = new SharedPool(1_000);
-    private final DownloadCache<String> cache = new DownloadCache<>(memory, 1, time, time);
+    private final DownloadCache<String> cache = new DownloadCache<>(memory, 1, _ -> {}, time, time);
     private final List<String> begun = new ArrayList<>();
     private long peakBytes;
     private boolean isDown;

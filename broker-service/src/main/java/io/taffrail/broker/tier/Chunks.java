@@ -1,0 +1,58 @@
+package io.taffrail.broker.tier;
+
+import java.lang.ref.SoftReference;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Arrays of one size that are used again. A short heap takes the unused ones. Thread-safe. */
+final class Chunks {
+    private final int chunkBytes;
+    private SoftReference<ArrayDeque<byte[]>> unused = new SoftReference<>(new ArrayDeque<>());
+
+    Chunks(int chunkBytes) {
+        this.chunkBytes = chunkBytes;
+    }
+
+    /** The last part is shorter, so that no memory is taken beyond the bytes. */
+    List<byte[]> copyOf(byte[] bytes) {
+        var parts = new ArrayList<byte[]>();
+        int at = 0;
+        for (; bytes.length - at >= chunkBytes; at += chunkBytes) {
+            parts.add(take());
+            System.arraycopy(bytes, at, parts.getLast(), 0, chunkBytes);
+        }
+        parts.add(Arrays.copyOfRange(bytes, at, bytes.length));
+        return parts;
+    }
+
+    static byte[] join(List<byte[]> parts, int length) {
+        byte[] bytes = new byte[length];
+        int at = 0;
+        for (byte[] part : parts) {
+            System.arraycopy(part, 0, bytes, at, part.length);
+            at += part.length;
+        }
+        return bytes;
+    }
+
+    private synchronized byte[] take() {
+        byte[] chunk = unused().poll();
+        return chunk == null ? new byte[chunkBytes] : chunk;
+    }
+
+    /** Takes back a result of {@link #copyOf}. */
+    synchronized void reuse(List<byte[]> parts) {
+        unused().addAll(parts.subList(0, parts.size() - 1));
+    }
+
+    private ArrayDeque<byte[]> unused() {
+        ArrayDeque<byte[]> chunks = unused.get();
+        if (chunks == null) {
+            chunks = new ArrayDeque<>();
+            unused = new SoftReference<>(chunks);
+        }
+        return chunks;
+    }
+}

@@ -1,0 +1,26 @@
+package io.taffrail.broker.tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ChunksTest {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 63, 64, 65, 640, 1_000})
+    void reusedChunksHoldOnlyTheirNewBytes(int length) {
+        var chunks = new Chunks(64);
+        List<byte[]> earlier = chunks.copyOf(new byte[1_000]);
+        chunks.reuse(earlier);
+        byte[] bytes = new byte[length];
+        new SplittableRandom(length).nextBytes(bytes);
+
+        List<byte[]> parts = chunks.copyOf(bytes);
+        chunks.copyOf(new byte[1_000]);
+
+        assertThat(Chunks.join(parts, length)).isEqualTo(bytes);
+        assertThat(parts.subList(0, length / 64)).allMatch(earlier::contains);
+    }
+}
