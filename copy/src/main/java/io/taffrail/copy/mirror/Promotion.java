@@ -211,7 +211,8 @@ public final class Promotion {
         MetadataImage source = clusters.primary().read();
         MetadataImage target = clusters.router().image();
         if (source == null) {
-            List<String> why = Stream.ofNullable(clusters.primary().obstacle()).toList();
+            String obstacle = clusters.primary().obstacle();
+            List<String> why = obstacle == null ? List.of() : List.of(obstacle);
             if (Primary.isStandby(target)) {
                 return why;
             }
