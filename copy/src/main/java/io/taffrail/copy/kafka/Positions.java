@@ -76,7 +76,7 @@ public final class Positions {
         return in.number() + in.number() + in.number();
     }
 
-    private static FieldReader atFrontier(byte[] snapshot) {
+    static FieldReader atFrontier(byte[] snapshot) {
         var in = new FieldReader(ByteBuffer.wrap(snapshot));
         requireVersion(in.u8());
         in.number();

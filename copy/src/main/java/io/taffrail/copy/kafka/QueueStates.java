@@ -78,6 +78,16 @@ public final class QueueStates {
         }
     }
 
+    /** Deletes the group's state in a partition. With partition 0, that of the topic goes too. */
+    public void delete(String group, TopicImage topic, int partition) throws IOException {
+        var command = QueueCommand.of(group, topic.id(), Action.DELETE, List.of(Item.of(partition)));
+        check(
+                router.send(leaderOf(topic, partition), new QueueCommandRequest(command), 0, QueueCommandResponse.class)
+                        .results()
+                        .getFirst()
+                        .error());
+    }
+
     /** Returns those whose partition has no queue. */
     private List<Snapshot> send(
             NodeAddress leader, String group, TopicImage topic, List<Snapshot> some)

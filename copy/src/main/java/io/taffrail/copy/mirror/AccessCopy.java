@@ -258,6 +258,9 @@ final class AccessCopy {
         change(
                 plan.copied,
                 plan.removed,
-                () -> new Administration(clusters.router()).importOnce(plan.events));
+                () -> {
+                    marks.delete(plan.released);
+                    new Administration(clusters.router()).importOnce(plan.events);
+                });
     }
 }

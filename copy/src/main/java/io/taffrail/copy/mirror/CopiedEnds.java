@@ -71,6 +71,12 @@ final class CopiedEnds {
         return view == null ? null : Long.valueOf(view.offset());
     }
 
+    /** The log start offset of the copy, or 0 if it is not known. */
+    long startOf(String topic, int partition) {
+        PartitionCopies.View view = current.get(new Key(topic, partition));
+        return view == null ? 0 : Math.max(0, view.targetStart());
+    }
+
     /** The target's id of the topic; null if no position may be written in any partition. */
     @Nullable UUID topicId(String topic) {
         return current.values().stream()

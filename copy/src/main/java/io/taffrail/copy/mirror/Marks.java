@@ -3,12 +3,11 @@ package io.taffrail.copy.mirror;
 import io.taffrail.copy.run.Run;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +20,15 @@ final class Marks {
     /** Until then, a slower process may still put a removed copy back. */
     private static final long KEPT_MS = 10 * 60_000;
 
+    /** The value of a copy's mark. After its removal, the value is the time of that. */
+    private static final long PRESENT = 0;
+
     private final StatusLog log;
     private final String sourceClusterId;
     private final Run run;
-    private final Map<String, Long> removedMs = new LinkedHashMap<>();
+
+    /** This process deletes these when they have expired, to free their space. */
+    private final Set<String> expiring = new LinkedHashSet<>();
 
     Marks(StatusLog log, Clusters clusters) {
         this.log = log;
@@ -39,7 +43,8 @@ final class Marks {
     }
 
     boolean has(String name) {
-        return log.mark(idOf(name)) != null;
+        Long value = log.mark(idOf(name));
+        return value != null && (value == PRESENT || run.nowMs() - value < KEPT_MS);
     }
 
     /** 0 if it has no value. */
@@ -59,15 +64,21 @@ final class Marks {
      */
     void around(Collection<String> copied, Collection<String> removed, Tasks.Action change)
             throws IOException {
-        write(copied.stream().filter(name -> !has(name)).toList(), 0L);
+        write(
+                copied.stream()
+                        .filter(name -> !Objects.equals(log.mark(idOf(name)), PRESENT))
+                        .toList(),
+                PRESENT);
         change.run();
-        long nowMs = run.stopwatchMs();
-        copied.forEach(removedMs::remove);
-        removed.forEach(name -> removedMs.put(name, nowMs));
-        List<String> expired = new ArrayList<>(removedMs.keySet());
-        expired.removeIf(name -> nowMs - removedMs.getOrDefault(name, nowMs) < KEPT_MS);
-        write(expired, null);
-        expired.forEach(removedMs::remove);
+        write(removed, run.nowMs());
+        expiring.addAll(removed);
+        List<String> expired = expiring.stream().filter(name -> !has(name)).toList();
+        delete(expired);
+        expired.forEach(expiring::remove);
+    }
+
+    void delete(Collection<String> names) {
+        write(names, null);
     }
 
     private void write(Collection<String> names, @Nullable Long value) {

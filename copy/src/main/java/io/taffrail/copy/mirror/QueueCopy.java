@@ -6,6 +6,7 @@ import io.taffrail.copy.kafka.Administration.Commit;
 import io.taffrail.copy.kafka.Groups;
 import io.taffrail.copy.kafka.Groups.Group;
 import io.taffrail.copy.kafka.Positions;
+import io.taffrail.copy.kafka.QueueProgress;
 import io.taffrail.copy.kafka.QueueStates;
 import io.taffrail.copy.kafka.ShareGroups;
 import io.taffrail.copy.mirror.SourceQueues.Position;
@@ -16,6 +17,7 @@ import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.QueueKey;
 import java.io.IOException;
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the target's queues and webhooks follow the source's, also backward, so that no job is
- * skipped. Used by one thread.
+ * skipped. It also undoes what workers and tools have done in the target. Used by one thread.
  */
 final class QueueCopy {
 
@@ -49,6 +51,8 @@ final class QueueCopy {
     private final ShareGroups shareGroups;
     private final QueueStates states;
     private final Administration administration;
+    private final StoredQueues targetQueues;
+    private final SourceQueues sourceQueues;
 
     /** What this process has last written for each queue. */
     private final Map<Queue, Written> written = new HashMap<>();
@@ -60,6 +64,7 @@ final class QueueCopy {
     private final List<String> problems = new ArrayList<>();
     private final List<String> delays = new ArrayList<>();
     private Map<String, Group> listed = Map.of();
+    private Map<QueueKey, byte[]> stored = Map.of();
 
     /**
      * @param positions a snapshot or an offset for each partition
@@ -74,6 +79,8 @@ final class QueueCopy {
         this.shareGroups = new ShareGroups(clusters.target());
         this.states = new QueueStates(clusters.router());
         this.administration = new Administration(clusters.router());
+        this.targetQueues = new StoredQueues(clusters.router(), clusters.run());
+        this.sourceQueues = new SourceQueues(clusters, options);
     }
 
     Round copy(Snapshot source) throws IOException {
@@ -86,6 +93,8 @@ final class QueueCopy {
         delays.addAll(source.read().delays());
         clusters.target().refresh();
         listed = groups.list();
+        // Before the check for promotions, so that no work after one is taken for a difference.
+        stored = readTarget(source);
         var ends = new CopiedEnds(clusters, copies.views(), source.read().copiedUpToMs());
         QueuePlan plan = plan(source, ends);
         for (var some :
@@ -108,6 +117,21 @@ final class QueueCopy {
                     removeDeleted(source, ends, plan) ? Set.copyOf(source.queues().keySet()) : null;
         }
         return new Round(ends.copiedUpToMs(), List.copyOf(problems), List.copyOf(delays));
+    }
+
+    private Map<QueueKey, byte[]> readTarget(Snapshot source) {
+        MetadataImage image = clusters.router().image();
+        Map<UUID, TopicImage> topics = new HashMap<>();
+        for (Queue queue : source.queues().keySet()) {
+            if (image.topic(queue.topic()) instanceof TopicImage topic) {
+                topics.put(topic.id(), topic);
+            }
+        }
+        Map<QueueKey, byte[]> found = new HashMap<>();
+        if (!topics.isEmpty() && image.topic(QueueStateTopic.NAME) instanceof TopicImage log) {
+            targetQueues.read(log, topics).forEach(each -> found.put(each.key(), each.bytes()));
+        }
+        return found;
     }
 
     private QueuePlan plan(Snapshot source, CopiedEnds ends) throws IOException {
@@ -194,9 +218,11 @@ final class QueueCopy {
         // After a failure, nothing is known about the target's state.
         Written before = written.remove(queue);
         boolean isKnown =
-                before != null
+                !removeUnstarted(queue, topic, positions, ends)
+                        && before != null
                         && before.topicId().equals(topic.id())
-                        && listed.containsKey(queue.group());
+                        && listed.containsKey(queue.group())
+                        && limits.keySet().stream().allMatch(each -> storedIn(queue, topic, each) != null);
         Map<Integer, Object> earlier = before != null && isKnown ? before.positions() : Map.of();
         Map<Integer, Object> now = new HashMap<>();
         Map<Integer, Long> offsets = new TreeMap<>();
@@ -206,7 +232,14 @@ final class QueueCopy {
             byte[] bytes = state == null ? null : Positions.withoutEpochs(state.bytes(), frontier);
             Object position = bytes == null ? frontier : ByteBuffer.wrap(bytes);
             now.put(partition, position);
-            if (position.equals(earlier.get(partition))) {
+            long start = ends.startOf(queue.topic(), partition);
+            QueueProgress wanted =
+                    bytes == null
+                            ? QueueProgress.startingAt(frontier, start)
+                            : QueueProgress.of(bytes, start);
+            if (position.equals(earlier.get(partition))
+                    && storedIn(queue, topic, partition) instanceof byte[] own
+                    && wanted.equals(QueueProgress.of(own, start))) {
                 return;
             }
             if (state == null || bytes == null) {
@@ -227,6 +260,40 @@ final class QueueCopy {
                     groups.coordinatorOf(queue.group()), queue.group(), queue.topic(), offsets);
         }
         written.put(queue, new Written(topic.id(), now));
+    }
+
+    private byte @Nullable [] storedIn(Queue queue, TopicImage topic, int partition) {
+        return stored.get(new QueueKey(queue.group(), topic.id(), partition));
+    }
+
+    /**
+     * Deletes the queue's progress in the partitions where it has started only in the target.
+     * Returns whether there were any.
+     */
+    private boolean removeUnstarted(
+            Queue queue, TopicImage topic, Map<Integer, Position> positions, CopiedEnds ends)
+            throws IOException {
+        List<Integer> partitions = new ArrayList<>();
+        for (int i = 0; i < topic.partitions().size(); i++) {
+            if (!positions.containsKey(i)
+                    && storedIn(queue, topic, i) != null
+                    && ends.endFor(queue.topic(), i, 0) != null) {
+                partitions.add(i);
+            }
+        }
+        if (partitions.isEmpty()) {
+            return false;
+        }
+        // Another process may have copied them from a later snapshot.
+        Snapshot later = sourceQueues.read(Set.of(queue.topic()), false);
+        later.read().orThrow();
+        Map<Integer, Position> started = later.queues().get(queue);
+        for (int partition : partitions) {
+            if (started != null && !started.containsKey(partition)) {
+                states.delete(queue.group(), topic, partition);
+            }
+        }
+        return true;
     }
 
     /** Deletes the copies of queues that the source has deleted. Returns whether all are gone. */

@@ -38,6 +38,9 @@ final class UserPlan {
 
     final List<String> removed = new ArrayList<>();
 
+    /** The marks of the names that are free again. They are deleted before the events apply. */
+    final List<String> released = new ArrayList<>();
+
     /** The users whose password in the target differs from the source's, and stays. */
     final Set<String> kept = new TreeSet<>();
 
@@ -49,6 +52,9 @@ final class UserPlan {
     private final Trust trust;
     private final Predicate<String> isCopy;
     private final Set<String> deleted = new HashSet<>();
+
+    /** The users whose password is the source's afterwards. */
+    private final Set<String> followed = new HashSet<>();
 
     /** The target with the events so far. */
     private AccessImage result;
@@ -64,9 +70,9 @@ final class UserPlan {
         this.trust = trust;
         this.isCopy = isCopy;
         this.result = target;
-        union(source.users(), target.users()).forEach(this::planPasswords);
-        union(source.accounts().keySet(), target.accounts().keySet())
-                .forEach(user -> planAccount(user, nowMs));
+        Set<String> accounts = union(source.accounts().keySet(), target.accounts().keySet());
+        union(union(source.users(), target.users()), accounts).forEach(this::planPasswords);
+        accounts.forEach(user -> planAccount(user, nowMs));
         planKeys();
     }
 
@@ -101,25 +107,42 @@ final class UserPlan {
         return isFollowed;
     }
 
+    /**
+     * A name is marked while the source has the user, so that a password which is changed in the
+     * target does not escape a revocation. A password stays marked, because a slower process may
+     * put it back.
+     */
     private void planPasswords(String user) {
         String mark = "user " + user;
         Map<String, ScramCredential> own = target.credentials(user);
-        Map<String, ScramCredential> wanted =
-                !source.credentials(user).isEmpty() && mayCopy(user)
-                        ? source.credentials(user)
-                        : Map.of();
+        boolean isMarked = isCopy.test(mark) || isCopy.test(passwordMark(target, user));
+        boolean isWanted = !source.credentials(user).isEmpty() && mayCopy(user);
+        Map<String, ScramCredential> wanted = isWanted ? source.credentials(user) : Map.of();
         // As in a restore, the operator is never locked out, and neither is the mirror.
-        if (!own.isEmpty() && !isCopy.test(mark) && trust.isSuperUserOfTarget(user)) {
-            if (!wanted.isEmpty() && !wanted.equals(own)) {
+        if (!own.isEmpty() && !isMarked && trust.isSuperUserOfTarget(user)) {
+            if (isWanted && !wanted.equals(own)) {
                 kept.add(user);
             }
-        } else if (follows(mark, !wanted.isEmpty()) && !wanted.equals(own)) {
+            return;
+        }
+        if (isWanted) {
+            followed.add(user);
+            copied.addAll(List.of(mark, passwordMark(source, user)));
+        } else if (isCopy.test(mark)) {
+            released.add(mark);
+        }
+        if ((isWanted || isMarked) && !wanted.equals(own)) {
             own.keySet().forEach(mechanism -> change(user, mechanism, null));
             wanted.forEach((mechanism, credential) -> change(user, mechanism, credential));
-            if (wanted.isEmpty()) {
+            if (!isWanted) {
                 deleted.add(user);
+                copied.add(passwordMark(target, user));
             }
         }
+    }
+
+    private static String passwordMark(AccessImage image, String user) {
+        return "password " + user + " " + Origin.password(image, user).reference();
     }
 
     private void change(String user, String mechanism, @Nullable ScramCredential credential) {
@@ -129,23 +152,52 @@ final class UserPlan {
 
     /** A revocation in either cluster stays in force. */
     private void planAccount(String user, long nowMs) {
-        if (!follows("account " + user, source.accounts().containsKey(user))) {
-            return;
-        }
         Account original = source.account(user);
         Account own = target.account(user);
+        long deletedMs = Math.max(original.deletedMs(), own.deletedMs());
+        Set<String> groups = planGroups(user, deletedMs);
+        if (original.equals(Account.NONE) && groups.equals(own.groups())) {
+            return;
+        }
         Map<String, Long> signedOut = new HashMap<>(own.signedOut());
         signedOut.putAll(original.signedOut());
         signedOut.values().removeIf(expiresMs -> expiresMs < nowMs);
-        var wanted =
-                new Account(
-                        original.groups(),
-                        Math.max(original.deletedMs(), own.deletedMs()),
-                        signedOut);
+        var wanted = new Account(groups, deletedMs, signedOut);
         if (!wanted.equals(own)) {
             events.add(new AccountChanged(user, wanted));
             result = result.withAccount(user, wanted);
         }
+    }
+
+    /** A copied user has the source's groups. Any other user loses only copied memberships. */
+    private Set<String> planGroups(String user, long deletedMs) {
+        Account original = source.account(user);
+        Account own = target.account(user);
+        // Kafka's tools delete a user without the groups, which a namesake must not inherit.
+        boolean isNamesake =
+                original.deletedMs() != Account.NEVER_DELETED
+                        && source.credentials(user).isEmpty()
+                        && !result.credentials(user).isEmpty();
+        Set<String> groups = new TreeSet<>();
+        for (String group : union(original.groups(), own.groups())) {
+            String mark = groupMark(user, group, own.deletedMs());
+            boolean isMember = own.groups().contains(group);
+            boolean isMarked = isMember && isCopy.test(mark);
+            if (original.groups().contains(group) && (isMarked || !isNamesake)) {
+                groups.add(group);
+                copied.add(groupMark(user, group, deletedMs));
+            } else if (isMarked) {
+                removed.add(mark);
+            } else if (isMember && !followed.contains(user) && !deleted.contains(user)) {
+                groups.add(group);
+            }
+        }
+        return groups;
+    }
+
+    /** The time of the last deletion tells apart the users who have had that name. */
+    private static String groupMark(String user, String group, long deletedMs) {
+        return "group " + user.length() + " " + user + " " + group + " " + deletedMs;
     }
 
     private void planKeys() {

@@ -53,6 +53,7 @@ class UserPlanTest {
     private UserPlan mirror() {
         var plan = new UserPlan(source, target, trust, marks::contains, 1_000);
         marks.addAll(plan.copied);
+        plan.released.forEach(marks::remove);
         for (MetadataEvent event : plan.events) {
             target =
                     switch (event) {
@@ -83,6 +84,92 @@ class UserPlanTest {
         assertThat(target.users()).containsExactly("admin", "monitor");
         assertThat(target.apiKeys()).containsOnlyKeys("own");
         assertThat(target.account("ann").groups()).isEmpty();
+    }
+
+    private static AccessImage withGroups(AccessImage image, String user, String... groups) {
+        return image.withAccount(
+                user, new Account(Set.of(groups), image.account(user).deletedMs(), Map.of()));
+    }
+
+    private static AccessImage without(AccessImage image, String user, String... keptGroups) {
+        return image.with(user, SCRAM, null)
+                .withAccount(user, new Account(Set.of(keptGroups), 500, Map.of()));
+    }
+
+    @Test
+    void theTargetsOwnUsersKeepTheirGroupsIfTheSourceHasDeletedTheirNames() {
+        source = without(without(without(source, "carol"), "external"), "dave", "staff");
+        target = withUser(withUser(target, "carol", "own"), "dave", "own");
+        List<String> users = List.of("carol", "dave", "external");
+        users.forEach(user -> target = withGroups(target, user, "contractors"));
+
+        mirror();
+
+        assertThat(target.users()).containsExactly("admin", "carol", "dave");
+        for (String user : users) {
+            assertThat(target.account(user).groups()).containsExactly("contractors");
+            assertThat(Origin.external(499, Set.of()).isValid(target, user)).isFalse();
+        }
+    }
+
+    @Test
+    void theTargetCanReuseTheNameOfADeletedCopy() {
+        source = withGroups(withUser(source, "dave", "copied"), "dave", "staff");
+        mirror();
+        source = without(source, "dave");
+        mirror();
+        assertThat(target.users()).containsExactly("admin");
+
+        target = withKey(withUser(target, "dave", "own"), "own", "dave");
+        target = withGroups(target, "dave", "staff");
+
+        assertThat(mirror().events).isEmpty();
+    }
+
+    @Test
+    void aDeletedCopyThatASlowerMirrorPutsBackIsDeletedAgain() {
+        source = withGroups(withUser(source, "dave", "copied"), "dave", "staff");
+        source = withGroups(source, "external", "staff");
+        mirror();
+        AccessImage earlier = target;
+        source = without(without(source, "dave"), "external");
+        mirror();
+
+        target = earlier;
+        mirror();
+
+        assertThat(target.users()).containsExactly("admin");
+        assertThat(target.account("dave").groups()).isEmpty();
+        assertThat(target.account("external").groups()).isEmpty();
+    }
+
+    @Test
+    void aCopyWhosePasswordHasChangedInTheTargetIsStillDeleted() {
+        source = withUser(source, "dave", "copied");
+        mirror();
+        target = withUser(target, "dave", "changed");
+        source = without(source, "dave");
+
+        // The first process is killed between its marks and its change.
+        AccessImage unchanged = target;
+        mirror();
+        target = unchanged;
+        mirror();
+
+        assertThat(target.users()).containsExactly("admin");
+    }
+
+    @Test
+    void aUserWithoutAPasswordLosesOnlyTheCopiedGroups() {
+        source = withGroups(source, "external", "staff");
+        target = withGroups(target, "external", "contractors");
+        mirror();
+        assertThat(target.account("external").groups()).containsOnly("contractors", "staff");
+
+        source = withGroups(source, "external");
+        mirror();
+
+        assertThat(target.account("external").groups()).containsOnly("contractors");
     }
 
     @Test

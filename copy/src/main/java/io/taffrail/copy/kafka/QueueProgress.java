@@ -1,0 +1,74 @@
+package io.taffrail.copy.kafka;
+
+import io.taffrail.kernel.metadata.FieldReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The part of a queue's state in one partition that workers change. It is equal for a state and its
+ * copy, whose times and leader epochs differ. See docs/formats/share-group-state.md.
+ *
+ * @param finished how many records were accepted, dead-lettered or discarded
+ * @param unfinished in offset order. The last has no end
+ */
+public record QueueProgress(long finished, List<Range> unfinished) {
+
+    private static final int IS_DELAYED = 1;
+    private static final int IS_DEAD_LETTER = 2;
+    private static final int HAS_REASON = 4;
+
+    public record Range(long startOffset, long endOffset, int deliveries, boolean isDeadLetter) {}
+
+    /** A queue that was reset to the offset. */
+    public static QueueProgress startingAt(long offset, long logStartOffset) {
+        return new QueueProgress(
+                0, List.of(new Range(Math.max(offset, logStartOffset), Long.MAX_VALUE, 0, false)));
+    }
+
+    /**
+     * @param logStartOffset earlier records are left out, because only a loaded queue forgets them
+     */
+    public static QueueProgress of(byte[] snapshot, long logStartOffset) {
+        FieldReader in = Positions.atFrontier(snapshot);
+        long frontier = in.number();
+        in.list(() -> List.of(in.number(), in.number()));
+        long finished = in.number() + in.number() + in.number();
+        in.number();
+        List<Range> ranges = new ArrayList<>();
+        long end = 0;
+        for (int left = in.integer(); left > 0; left--) {
+            long start = end + in.number();
+            end = start + in.number() + 1;
+            int deliveries = in.integer();
+            int flags = in.u8();
+            if ((flags & IS_DELAYED) != 0) {
+                in.number();
+            }
+            if ((flags & HAS_REASON) != 0) {
+                in.text();
+            }
+            add(
+                    ranges,
+                    Math.max(start, logStartOffset),
+                    Math.min(end, frontier),
+                    deliveries,
+                    (flags & IS_DEAD_LETTER) != 0);
+        }
+        add(ranges, Math.max(frontier, logStartOffset), Long.MAX_VALUE, 0, false);
+        return new QueueProgress(finished, List.copyOf(ranges));
+    }
+
+    private static void add(
+            List<Range> ranges, long start, long end, int deliveries, boolean isDeadLetter) {
+        if (start >= end) {
+            return;
+        }
+        boolean continues =
+                !ranges.isEmpty()
+                        && ranges.getLast().endOffset() == start
+                        && ranges.getLast().deliveries() == deliveries
+                        && ranges.getLast().isDeadLetter() == isDeadLetter;
+        long from = continues ? ranges.removeLast().startOffset() : start;
+        ranges.add(new Range(from, end, deliveries, isDeadLetter));
+    }
+}
