@@ -80,9 +80,14 @@ public final class QueueStates {
 
     /** Deletes the group's state in a partition. With partition 0, that of the topic goes too. */
     public void delete(String group, TopicImage topic, int partition) throws IOException {
-        var command = QueueCommand.of(group, topic.id(), Action.DELETE, List.of(Item.of(partition)));
+        var command =
+                QueueCommand.of(group, topic.id(), Action.DELETE, List.of(Item.of(partition)));
         check(
-                router.send(leaderOf(topic, partition), new QueueCommandRequest(command), 0, QueueCommandResponse.class)
+                router.send(
+                                leaderOf(topic, partition),
+                                new QueueCommandRequest(command),
+                                0,
+                                QueueCommandResponse.class)
                         .results()
                         .getFirst()
                         .error());

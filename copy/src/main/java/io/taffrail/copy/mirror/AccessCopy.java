@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -71,9 +70,10 @@ final class AccessCopy {
         haveClientsMoved = false;
         attempt("ACLs", "--without-acls", this::copyAcls);
         attempt("Quotas", "--without-acls", this::copyQuotas);
-        if (options.withUsers()) {
-            attempt("Users and API keys", "--without-users", this::copyUsers);
-        }
+        attempt(
+                "Users and API keys",
+                options.withUsers() ? "--without-users" : "--without-acls",
+                this::copyUsers);
         return haveClientsMoved
                 ? Round.OFF
                 : new Round(readMs, List.copyOf(problems), List.copyOf(delays));
@@ -236,18 +236,19 @@ final class AccessCopy {
             return;
         }
         if (original == null) {
-            // During an upgrade, the level is low without anything being wrong.
-            Optional.ofNullable(primary.obstacle())
-                    .ifPresent(Primary.isStandby(own) ? problems::add : notes::add);
+            if (options.withUsers()) {
+                primary.reportObstacle(problems::add, notes);
+            }
             return;
         }
-        users = original.access().users().size();
+        users = options.withUsers() ? original.access().users().size() : 0;
         var plan =
                 new UserPlan(
                         original.access(),
                         own.access(),
                         Trust.of(primary.router(), clusters.router()),
                         marks::has,
+                        !options.withUsers(),
                         clusters.run().nowMs());
         problems.addAll(plan.problems());
         if (!plan.kept.isEmpty()) {

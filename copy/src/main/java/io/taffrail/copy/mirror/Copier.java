@@ -1,7 +1,9 @@
 package io.taffrail.copy.mirror;
 
+import io.taffrail.copy.kafka.Outcome;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
+import io.taffrail.copy.kafka.PublicCluster.Setting;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.kafka.TopicChanges;
 import io.taffrail.copy.run.Run;
@@ -17,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,9 @@ final class Copier implements AutoCloseable {
     private Router.Metadata metadata;
     private long layoutDueMs;
     private long settingsDueMs;
+
+    /** Why the settings of topics were not copied when they were last due. */
+    private Map<String, String> staleSettings = Map.of();
 
     Copier(
             Clusters clusters,
@@ -158,10 +164,18 @@ final class Copier implements AutoCloseable {
         try {
             metadata = clusters.router().refresh();
             boolean updatesSettings = run.stopwatchMs() >= settingsDueMs;
-            if (apply(plan(clusters.source().refresh(), metadata, updatesSettings), omissions)) {
+            Map<String, String> stale = new TreeMap<>();
+            TopicPlan plan = plan(clusters.source().refresh(), metadata, updatesSettings, stale);
+            if (apply(plan, omissions, stale)) {
                 metadata = clusters.router().refresh();
             }
-            settingsDueMs = updatesSettings ? run.stopwatchMs() + SETTINGS_MS : settingsDueMs;
+            if (updatesSettings) {
+                settingsDueMs = run.stopwatchMs() + SETTINGS_MS;
+                staleSettings = stale;
+            }
+            staleSettings.forEach((topic, why) ->
+                    omissions.add(
+                            "The settings of topic %s are not copied: %s".formatted(topic, why)));
         } finally {
             // The leaders of one cluster can change while the other is unavailable.
             Layout source = clusters.source().layout();
@@ -184,6 +198,18 @@ final class Copier implements AutoCloseable {
      */
     TopicPlan plan(Layout source, Router.Metadata target, boolean updatesSettings)
             throws IOException {
+        return plan(source, target, updatesSettings, new TreeMap<>());
+    }
+
+    /**
+     * @param stale receives the reason for each mirrored topic whose settings cannot be read
+     */
+    private TopicPlan plan(
+            Layout source,
+            Router.Metadata target,
+            boolean updatesSettings,
+            Map<String, String> stale)
+            throws IOException {
         List<PublicCluster.Topic> topics =
                 source.topics().values().stream()
                         .filter(topic ->
@@ -194,22 +220,27 @@ final class Copier implements AutoCloseable {
                         .map(PublicCluster.Topic::name)
                         .filter(name -> updatesSettings || target.image().topic(name) == null)
                         .toList();
-        return new TopicPlan(source, topics, clusters.source().settings(described), target);
+        Map<String, Outcome<Map<String, Setting>>> settings = clusters.source().settings(described);
+        var plan = new TopicPlan(source, topics, settings, target);
+        for (MirroredTopic topic : plan.continued) {
+            var outcome = settings.get(topic.name());
+            if (outcome != null && outcome.hasFailed() && !outcome.isRetriable()) {
+                stale.put(topic.name(), outcome.reason());
+            }
+        }
+        return plan;
     }
 
     /**
      * Returns whether it has tried to change anything.
      *
      * @param omissions receives a sentence for each topic whose records are left out
+     * @param stale receives the reason for each topic whose settings the target rejects
      */
-    private boolean apply(TopicPlan plan, List<String> omissions) throws IOException {
-        Notes notes = clusters.notes();
-        plan.notes.forEach(notes::add);
-        changes.configure(plan.changed)
-                .forEach((topic, why) ->
-                        notes.add(
-                                "The settings of topic %s are not copied: %s"
-                                        .formatted(topic, why)));
+    private boolean apply(TopicPlan plan, List<String> omissions, Map<String, String> stale)
+            throws IOException {
+        plan.notes.forEach(clusters.notes()::add);
+        stale.putAll(changes.configure(plan.changed));
         changes.grow(plan.grown)
                 .forEach((topic, why) ->
                         omissions.add(

@@ -15,7 +15,7 @@ import java.util.UUID;
  * @param groups empty for all
  * @param withAcls whether ACLs and quotas are copied
  * @param withUsers whether Taffrail's users, API keys and webhooks are copied. Users and keys also
- *     need {@code withAcls}
+ *     need {@code withAcls}. The deletion of earlier copies is copied in any case
  */
 public record MirrorOptions(
         List<String> topics,

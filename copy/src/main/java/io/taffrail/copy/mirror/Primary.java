@@ -6,6 +6,7 @@ import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,17 @@ final class Primary {
 
     private boolean isDenied() {
         return run.stopwatchMs() < deniedUntilMs;
+    }
+
+    /** Reports the {@link #obstacle}, if there is one. */
+    void reportObstacle(Consumer<String> problems, Notes notes) throws IOException {
+        String sentence = obstacle();
+        if (sentence != null && isStandby(target.image())) {
+            problems.accept(sentence);
+        } else if (sentence != null) {
+            // During an upgrade, the level is low without anything being wrong.
+            notes.add(sentence);
+        }
     }
 
     /** After {@link #read} has returned null: a sentence with the remedy, or null for Kafka. */

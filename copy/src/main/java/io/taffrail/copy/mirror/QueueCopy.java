@@ -149,7 +149,8 @@ final class QueueCopy {
         Map<String, Map<String, String>> settings = new TreeMap<>(source.settings());
         settings.keySet().retainAll(current);
         var plan = new QueuePlan(target, clusters.source().layout().clusterId(), settings);
-        if (image != null && options.withUsers()) {
+        boolean copiesWebhooks = image != null && options.withUsers();
+        if (copiesWebhooks) {
             Trust trust =
                     webhooks.isEmpty()
                             ? null
@@ -160,6 +161,14 @@ final class QueueCopy {
                     webhook ->
                             Objects.requireNonNull(trust).objection(webhook.creator().principal()));
         }
+        plan.planRemovals(
+                image == null ? null : webhooks,
+                id ->
+                        options.selectsGroup(id.group())
+                                && source.topics().contains(id.topic())
+                                && MirrorConfigs.isMirrored(target, id.topic()),
+                id -> copiesWebhooks && isSelected.test(id));
+        plan.notes.forEach(clusters.notes()::add);
         problems.addAll(plan.problems);
         return plan;
     }
@@ -185,21 +194,13 @@ final class QueueCopy {
         } catch (IOException e) {
             delays.add(failure + e.getMessage());
         } catch (CopyException e) {
-            problems.add(failure + e.getMessage() + " Leave it out with --exclude-groups.");
+            problems.add(failure + e.getMessage() + " To leave it out, use --exclude-groups.");
         }
         return false;
     }
 
     private void copy(Queue queue, Map<Integer, Position> positions, CopiedEnds ends)
             throws IOException {
-        if (listed.get(queue.group()) instanceof Group group && group.hasMembers()) {
-            written.remove(queue);
-            clusters.notes()
-                    .add(
-                            "The %s is not copied while it has members in the target."
-                                    .formatted(queue));
-            return;
-        }
         Map<Integer, Long> limits = new TreeMap<>();
         positions.forEach((partition, position) -> {
             Long end =
@@ -217,12 +218,14 @@ final class QueueCopy {
         }
         // After a failure, nothing is known about the target's state.
         Written before = written.remove(queue);
+        requireNoMembers(listed.get(queue.group()));
         boolean isKnown =
                 !removeUnstarted(queue, topic, positions, ends)
                         && before != null
                         && before.topicId().equals(topic.id())
                         && listed.containsKey(queue.group())
-                        && limits.keySet().stream().allMatch(each -> storedIn(queue, topic, each) != null);
+                        && limits.keySet().stream()
+                                .allMatch(each -> storedIn(queue, topic, each) != null);
         Map<Integer, Object> earlier = before != null && isKnown ? before.positions() : Map.of();
         Map<Integer, Object> now = new HashMap<>();
         Map<Integer, Long> offsets = new TreeMap<>();
@@ -260,6 +263,12 @@ final class QueueCopy {
                     groups.coordinatorOf(queue.group()), queue.group(), queue.topic(), offsets);
         }
         written.put(queue, new Written(topic.id(), now));
+    }
+
+    private static void requireNoMembers(@Nullable Group group) {
+        if (group != null && group.hasMembers()) {
+            throw new CopyException("It has members in the target, which must stop first.");
+        }
     }
 
     private byte @Nullable [] storedIn(Queue queue, TopicImage topic, int partition) {
@@ -302,11 +311,10 @@ final class QueueCopy {
         for (String name : markedGroups()) {
             if (listed.get(name) instanceof Group group && group.isShareGroup()) {
                 areGone &=
-                        !group.hasMembers()
-                                && attempt(
-                                        "deletion of queue " + name,
-                                        "copied",
-                                        () -> removeDeleted(name, group, source, ends, plan));
+                        attempt(
+                                "deletion of queue " + name,
+                                "copied",
+                                () -> removeDeleted(name, group, source, ends, plan));
             }
         }
         return areGone;
@@ -324,6 +332,7 @@ final class QueueCopy {
             if (source.topics().contains(topic)
                     && ends.topicId(topic) != null
                     && !source.queues().containsKey(new Queue(name, topic))) {
+                requireNoMembers(group);
                 shareGroups.delete(group.coordinator(), name, topic);
                 if (--left == 0 && !source.settings().containsKey(name)) {
                     administration.importOnce(plan.changes(name, Map.of()));

@@ -31,6 +31,7 @@ final class QueuePlan {
     final List<MetadataEvent> settings = new ArrayList<>();
 
     final List<String> problems = new ArrayList<>();
+    final List<String> notes = new ArrayList<>();
 
     /** The groups of the target's own webhooks, which stay as they are. */
     final Set<String> foreign = new HashSet<>();
@@ -107,6 +108,38 @@ final class QueuePlan {
             Webhook wanted = why == null ? original : null;
             if (!isForeign && !Objects.equals(wanted, own.get(id))) {
                 webhooks.add(new WebhookChanged(id, wanted));
+            }
+        }
+    }
+
+    /**
+     * Removes the copies of webhooks that the source has deleted, even if no webhooks are copied.
+     *
+     * @param source null if the source's webhooks cannot be read
+     * @param isUpdated whether {@link #planWebhooks} applies to the webhook
+     */
+    void planRemovals(
+            @Nullable Map<Webhook.Id, Webhook> source,
+            Predicate<Webhook.Id> isSelected,
+            Predicate<Webhook.Id> isUpdated) {
+        for (Webhook own : target.access().webhooks().values()) {
+            Webhook.Id id = own.id();
+            if (!isCopy(id.group()) || !isSelected.test(id) || isUpdated.test(id)) {
+                continue;
+            }
+            Webhook original = source == null ? null : source.get(id);
+            if (source == null) {
+                problems.add(
+                        "The copy of %s starts with the promotion, even if the source has deleted it. Make the mirror's user a super user of the source, or delete the copy."
+                                .formatted(id));
+            } else if (original == null) {
+                webhooks.add(new WebhookChanged(id, null));
+            } else if (!original.url().equals(own.url())) {
+                // The source may have deleted the webhook, and reused its name.
+                webhooks.add(new WebhookChanged(id, null));
+                notes.add(
+                        "The copy of %s is deleted, because its URL has changed in the source."
+                                .formatted(id));
             }
         }
     }

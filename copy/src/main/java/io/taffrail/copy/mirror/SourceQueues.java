@@ -121,6 +121,9 @@ final class SourceQueues {
                 .removeIf(each ->
                         !each.getValue().isShareGroup() || !options.selectsGroup(each.getKey()));
         if (image == null) {
+            if (options.withUsers()) {
+                clusters.primary().reportObstacle(read.problems()::add, clusters.notes());
+            }
             listed.forEach((name, group) -> readStartOffsets(name, group, topics, snapshot));
         } else {
             readStates(image, topics, snapshot);

@@ -51,6 +51,7 @@ final class UserPlan {
     private final AccessImage target;
     private final Trust trust;
     private final Predicate<String> isCopy;
+    private final boolean onlyRemoves;
     private final Set<String> deleted = new HashSet<>();
 
     /** The users whose password is the source's afterwards. */
@@ -59,12 +60,17 @@ final class UserPlan {
     /** The target with the events so far. */
     private AccessImage result;
 
+    /**
+     * @param onlyRemoves whether nothing is copied but the deletion of earlier copies
+     */
     UserPlan(
             AccessImage source,
             AccessImage target,
             Trust trust,
             Predicate<String> isCopy,
+            boolean onlyRemoves,
             long nowMs) {
+        this.onlyRemoves = onlyRemoves;
         this.source = source;
         this.target = target;
         this.trust = trust;
@@ -113,6 +119,9 @@ final class UserPlan {
      * put it back.
      */
     private void planPasswords(String user) {
+        if (onlyRemoves && !source.credentials(user).isEmpty()) {
+            return;
+        }
         String mark = "user " + user;
         Map<String, ScramCredential> own = target.credentials(user);
         boolean isMarked = isCopy.test(mark) || isCopy.test(passwordMark(target, user));
@@ -156,7 +165,9 @@ final class UserPlan {
         Account own = target.account(user);
         long deletedMs = Math.max(original.deletedMs(), own.deletedMs());
         Set<String> groups = planGroups(user, deletedMs);
-        if (original.equals(Account.NONE) && groups.equals(own.groups())) {
+        if ((onlyRemoves || original.equals(Account.NONE))
+                && groups.equals(own.groups())
+                && !deleted.contains(user)) {
             return;
         }
         Map<String, Long> signedOut = new HashMap<>(own.signedOut());
@@ -183,7 +194,7 @@ final class UserPlan {
             String mark = groupMark(user, group, own.deletedMs());
             boolean isMember = own.groups().contains(group);
             boolean isMarked = isMember && isCopy.test(mark);
-            if (original.groups().contains(group) && (isMarked || !isNamesake)) {
+            if (original.groups().contains(group) && (isMarked || !(isNamesake || onlyRemoves))) {
                 groups.add(group);
                 copied.add(groupMark(user, group, deletedMs));
             } else if (isMarked) {
@@ -202,6 +213,9 @@ final class UserPlan {
 
     private void planKeys() {
         for (String id : union(source.apiKeys().keySet(), target.apiKeys().keySet())) {
+            if (onlyRemoves && source.apiKeys().containsKey(id)) {
+                continue;
+            }
             ApiKey own = target.apiKeys().get(id);
             ApiKey wanted = copyOf(source.apiKeys().get(id));
             boolean isFollowed =

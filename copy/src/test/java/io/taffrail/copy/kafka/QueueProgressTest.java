@@ -32,7 +32,16 @@ class QueueProgressTest {
 
     @Test
     void timeAndTheDivisionIntoRunsMakeNoDifference() {
-        assertThat(QueueProgress.of(state(1, 9, 2, new Run(2, 3, 1, 500), new Run(4, 5, 1, 0), new Run(6, 8, 0, 0)), 0))
+        assertThat(
+                        QueueProgress.of(
+                                state(
+                                        1,
+                                        9,
+                                        2,
+                                        new Run(2, 3, 1, 500),
+                                        new Run(4, 5, 1, 0),
+                                        new Run(6, 8, 0, 0)),
+                                0))
                 .isEqualTo(QueueProgress.of(state(900, 6, 2, new Run(2, 5, 1, 0)), 0));
     }
 

@@ -31,6 +31,7 @@ class UserPlanTest {
     private AccessImage source = withUser(AccessImage.EMPTY, "admin", "of the source");
     private AccessImage target = withUser(AccessImage.EMPTY, "admin", "of the target");
     private Trust trust = new Trust(rules(false, "admin"), rules(false, "admin"), Set.of());
+    private boolean onlyRemoves;
 
     private static AccessImage withUser(AccessImage image, String user, String password) {
         return image.with(
@@ -51,7 +52,7 @@ class UserPlanTest {
     }
 
     private UserPlan mirror() {
-        var plan = new UserPlan(source, target, trust, marks::contains, 1_000);
+        var plan = new UserPlan(source, target, trust, marks::contains, onlyRemoves, 1_000);
         marks.addAll(plan.copied);
         plan.released.forEach(marks::remove);
         for (MetadataEvent event : plan.events) {
@@ -64,7 +65,8 @@ class UserPlanTest {
                         default -> throw new AssertionError(event);
                     };
         }
-        assertThat(new UserPlan(source, target, trust, marks::contains, 1_000).events).isEmpty();
+        assertThat(new UserPlan(source, target, trust, marks::contains, onlyRemoves, 1_000).events)
+                .isEmpty();
         return plan;
     }
 
@@ -170,6 +172,24 @@ class UserPlanTest {
         mirror();
 
         assertThat(target.account("external").groups()).containsOnly("contractors");
+    }
+
+    @Test
+    void aMirrorWithoutUsersStillRemovesWhatTheSourceHasDeleted() {
+        source = withUser(withUser(source, "ann", "first"), "dave", "first");
+        source = withKey(withKey(source, "revoked", "ann"), "valid", "ann");
+        source = withGroups(source, "ann", "staff", "auditors");
+        mirror();
+
+        onlyRemoves = true;
+        source = without(source, "dave").with("revoked", (ApiKey) null);
+        source = withKey(withUser(source, "new", "first"), "new", "ann");
+        source = withGroups(source, "ann", "staff", "new");
+        mirror();
+
+        assertThat(target.users()).containsExactly("admin", "ann");
+        assertThat(target.apiKeys()).containsOnlyKeys("valid");
+        assertThat(target.account("ann").groups()).containsExactly("staff");
     }
 
     @Test

@@ -130,6 +130,29 @@ class MirrorAccessTest {
     }
 
     @Test
+    void webhooksThatCannotBeReadAreAProblemUnlessTheyAreLeftOut() throws Exception {
+        try (var sourceNode = start("source", "User:admin");
+                var targetNode = start("target", EVERY_CLIENT);
+                var source = new Clients(sourceNode.bootstrapServers());
+                var target = new Clients(targetNode.bootstrapServers())) {
+            String from = "--source=" + source.servers;
+            String remedy = "Make the mirror's user a super user of the source";
+            source.create("orders", 1);
+            try (var _ =
+                    new MirrorProcess(directory, from, "--without-acls", "-b", target.servers)) {
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() ->
+                                assertThat(target.mirror("status").output())
+                                        .containsPattern("queues +problem")
+                                        .contains(remedy));
+            }
+            assertThat(Clients.fails(target.mirror("promote", from, "--without-acls")))
+                    .contains(remedy);
+            Clients.succeeds(target.mirror("promote", from, "--without-acls", "--without-users"));
+        }
+    }
+
+    @Test
     void onlyASuperUserCanPromoteOrCreateAMirroredTopic() throws Exception {
         try (var node = start("node", EVERY_CLIENT);
                 var cluster = new Clients(node.bootstrapServers())) {

@@ -590,6 +590,43 @@ class MirrorTest {
     }
 
     @Test
+    void settingsThatCanNoLongerBeCopiedAreAProblem() throws Exception {
+        var denial =
+                new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, "stale", PatternType.LITERAL),
+                        new AccessControlEntry(
+                                "User:mirror",
+                                "*",
+                                AclOperation.DESCRIBE_CONFIGS,
+                                AclPermissionType.DENY));
+        source.create("stale", 1);
+        source.write("stale", 1);
+        String topics = "--topics=stale";
+        try (var _ =
+                new MirrorProcess(
+                        directory,
+                        sourceConfig,
+                        topics,
+                        "--exclude=_schemas",
+                        "--without-acls",
+                        "-b",
+                        target.servers)) {
+            target.awaitCopyOf(source, "stale");
+            source.admin.createAcls(List.of(denial)).all().get();
+            await().atMost(TIMEOUT)
+                    .during(Duration.ofSeconds(5))
+                    .untilAsserted(() ->
+                            assertThat(fails(target.mirror("status", topics)))
+                                    .contains("The settings of topic stale are not copied"));
+
+            source.admin.deleteAcls(List.of(denial.toFilter())).all().get();
+            await().atMost(TIMEOUT).untilAsserted(() -> succeeds(target.mirror("status", topics)));
+        } finally {
+            source.admin.deleteAcls(List.of(denial.toFilter())).all().get();
+        }
+    }
+
+    @Test
     void aShareGroupContinuesAtItsStartOffsetAndAStreamsGroupIsInUse() throws Exception {
         var partition = new TopicPartition("jobs", 0);
         var group = new ConfigResource(ConfigResource.Type.GROUP, "workers");
