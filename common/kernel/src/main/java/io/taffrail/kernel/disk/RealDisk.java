@@ -76,7 +76,7 @@ final class RealDisk implements Disk {
                             && facts.get("size") instanceof Long size
                     ? size
                     : 0;
-        } catch (IOException | UnsupportedOperationException unknown) {
+        } catch (IOException unknown) {
             return 0;
         }
     }
