@@ -18,8 +18,12 @@ final class CachedBlock {
     /** The copy that readers share until the next collection. */
     private WeakReference<Block> shared;
 
+    /** Its bytes, which outlive it in a response that is still being sent. */
+    private WeakReference<byte[]> sharedBytes;
+
     CachedBlock(Extent extent, byte[] bytes, Chunks chunks) throws IOException {
         this.shared = new WeakReference<>(Block.of(extent, bytes));
+        this.sharedBytes = new WeakReference<>(bytes);
         this.extent = extent;
         this.chunks = chunks;
         this.parts = chunks.copyOf(bytes);
@@ -29,7 +33,12 @@ final class CachedBlock {
     synchronized @Nullable Block open() throws IOException {
         Block block = shared.get();
         if (block == null && parts != null) {
-            block = Block.of(extent, Chunks.join(parts, extent.length()));
+            byte[] bytes = sharedBytes.get();
+            if (bytes == null) {
+                bytes = Chunks.join(parts, extent.length());
+                sharedBytes = new WeakReference<>(bytes);
+            }
+            block = Block.of(extent, bytes);
             shared = new WeakReference<>(block);
         }
         return block;
