@@ -129,10 +129,10 @@ public final class Promotion {
             if (!isDryRun) {
                 promoted.remember(selected);
             }
-            requireAllTopics(selected, promoted);
+            requireAllTopics(selected);
             return List.of();
         }
-        requireAllTopics(selected, promoted);
+        requireAllTopics(selected);
         var tasks = new Tasks(run, clusters.notes());
         try (var copier = new Copier(clusters, target, names::contains, workers, tasks)) {
             var positions = new PositionCopy(clusters, options, copier.copies());
@@ -164,7 +164,7 @@ public final class Promotion {
             copyKeys(copier, names, workers);
             Activity last = read(topics, positions);
             requireIdle(first, last);
-            requireAllTopics(selected, promoted);
+            requireAllTopics(selected);
             run.progress().begin("promoting", 0);
             var fence = new Fence(clusters.router(), clusters.notes());
             Map<UUID, MirrorStatus> statuses = keepStatus(copier);
@@ -185,14 +185,12 @@ public final class Promotion {
         }
     }
 
-    private void requireAllTopics(List<MirroredTopic> mirrored, PromotedTopics promoted) {
-        Layout source = clusters.source().awaitLayout();
-        Set<String> missing = unmirrored(source, options, mirrored);
-        missing.removeIf(name -> promoted.contains(source, name));
+    private void requireAllTopics(List<MirroredTopic> mirrored) {
+        Set<String> missing = unmirrored(clusters.source().awaitLayout(), options, mirrored);
         if (!missing.isEmpty()) {
             requireCopied(
                     List.of(
-                            "These topics of the source are not mirrored: %s. Copy them with `taffrail mirror run`, or leave them out with --exclude or --topics."
+                            "These topics of the source are not mirrored: %s. Copy them with `taffrail mirror run --topics`, or leave them out with --exclude or --topics."
                                     .formatted(Names.listed(missing))));
         }
     }

@@ -231,7 +231,15 @@ final class QueueCopy {
         Map<Integer, Long> offsets = new TreeMap<>();
         List<QueueStates.Snapshot> snapshots = new ArrayList<>();
         limits.forEach((partition, frontier) -> {
-            StoredQueues.State state = Objects.requireNonNull(positions.get(partition)).state();
+            Position original = Objects.requireNonNull(positions.get(partition));
+            byte[] own = storedIn(queue, topic, partition);
+            // Another process has copied more records. This one compares once it has caught up.
+            if (frontier < original.frontier()
+                    && own != null
+                    && Positions.frontier(own) > frontier) {
+                return;
+            }
+            StoredQueues.State state = original.state();
             byte[] bytes = state == null ? null : Positions.withoutEpochs(state.bytes(), frontier);
             Object position = bytes == null ? frontier : ByteBuffer.wrap(bytes);
             now.put(partition, position);
@@ -241,7 +249,7 @@ final class QueueCopy {
                             ? QueueProgress.startingAt(frontier, start)
                             : QueueProgress.of(bytes, start);
             if (position.equals(earlier.get(partition))
-                    && storedIn(queue, topic, partition) instanceof byte[] own
+                    && own != null
                     && wanted.equals(QueueProgress.of(own, start))) {
                 return;
             }

@@ -119,13 +119,14 @@ final class UserPlan {
      * put it back.
      */
     private void planPasswords(String user) {
-        if (onlyRemoves && !source.credentials(user).isEmpty()) {
+        boolean wasDeleted = source.account(user).deletedMs() > target.account(user).deletedMs();
+        if (onlyRemoves && !wasDeleted && !source.credentials(user).isEmpty()) {
             return;
         }
         String mark = "user " + user;
         Map<String, ScramCredential> own = target.credentials(user);
         boolean isMarked = isCopy.test(mark) || isCopy.test(passwordMark(target, user));
-        boolean isWanted = !source.credentials(user).isEmpty() && mayCopy(user);
+        boolean isWanted = !onlyRemoves && !source.credentials(user).isEmpty() && mayCopy(user);
         Map<String, ScramCredential> wanted = isWanted ? source.credentials(user) : Map.of();
         // As in a restore, the operator is never locked out, and neither is the mirror.
         if (!own.isEmpty() && !isMarked && trust.isSuperUserOfTarget(user)) {

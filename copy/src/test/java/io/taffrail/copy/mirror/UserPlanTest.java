@@ -193,6 +193,19 @@ class UserPlanTest {
     }
 
     @Test
+    void aMirrorWithoutUsersRemovesAUserWhoWasDeletedAndCreatedAgain() {
+        source = withUser(withUser(source, "ann", "first"), "bob", "first");
+        mirror();
+
+        onlyRemoves = true;
+        source = withUser(without(source, "bob"), "bob", "second");
+        source = withUser(source, "ann", "second");
+        mirror();
+
+        assertThat(target.users()).containsExactly("admin", "ann");
+    }
+
+    @Test
     void onlyASuperUserKeepsAPasswordOfTheTargetAndItsCopiedKeysStayValid() {
         source = withKey(withUser(source, "ann", "of the source"), "key", "admin");
         target = withUser(target, "ann", "of the target");

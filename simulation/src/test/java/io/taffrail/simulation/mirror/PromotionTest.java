@@ -249,7 +249,9 @@ class PromotionTest {
             notes.clear();
             whileMirroring(ALL, () -> awaitNote(note));
             assertThat(target.image().topic(SCRATCH)).isNull();
-            assertThat(promotion(ALL).promote(0, 2, true)).hasSize(2);
+            requireRejection(ALL, "These topics of the source are not mirrored: scratch");
+            var without = new MirrorOptions(List.of(), List.of(SCRATCH), List.of(), false);
+            assertThat(promotion(without).promote(0, 2, true)).hasSize(2);
 
             whileMirroring(only(SCRATCH), () -> await(() -> isMirrored(SCRATCH)));
         });

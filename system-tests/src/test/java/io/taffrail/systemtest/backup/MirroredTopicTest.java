@@ -648,7 +648,8 @@ class MirroredTopicTest {
                         List.of(
                                 curl(group + "/offsets/copied?dry_run=true", "-XDELETE"),
                                 curl(group + "?dry_run=true", "-XDELETE"),
-                                TaffrailCommand.run(
+                                Program.run(
+                                                "../taffrail",
                                                 "group",
                                                 "delete",
                                                 "fraud",

@@ -16,9 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -102,6 +104,32 @@ class MirrorQueuesTest {
         }
         work(standbyNode, 5);
         assertThat(call(standbyNode, "GET", QUEUE, "").path("accepted").asInt()).isEqualTo(7);
+    }
+
+    @Test
+    void aMirrorThatLagsBehindAnotherDoesNotMoveAQueueBack() throws Exception {
+        try (var producer = primary.producer()) {
+            for (int i = 0; i < 20; i++) {
+                producer.send(new ProducerRecord<>("jobs", 0, "key", "x".repeat(900_000))).get();
+            }
+        }
+        work(primaryNode, 19);
+        try (var _ = mirror("--rate", "10kB")) {
+            soon().ignoreExceptions().until(() -> !standby.ends("jobs").isEmpty());
+            try (var _ = mirror()) {
+                soon().ignoreExceptions().until(() -> standbyStartOffset() == 19);
+            }
+            soon().during(Duration.ofSeconds(5)).until(() -> standbyStartOffset() == 19);
+        }
+    }
+
+    private long standbyStartOffset() throws Exception {
+        return standby.admin
+                .listShareGroupOffsets(Map.of("workers", new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo("workers")
+                .get()
+                .get(new TopicPartition("jobs", 0))
+                .startOffset();
     }
 
     @Test
