@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Compares what a mirror has copied with the original. Pure. */
@@ -30,6 +31,17 @@ final class CopyChecker {
         var positions = new TreeSet<>(original.keySet());
         positions.addAll(copy.keySet());
         positions.forEach(each -> check(each, original.get(each), copy.get(each), atNs, result));
+    }
+
+    /** The records that are at or after the start of their partition. */
+    static List<ReadRecord> from(
+            Map<TopicPartition, Long> starts, String topic, List<ReadRecord> records) {
+        return records.stream()
+                .filter(each ->
+                        each.offset()
+                                >= starts.getOrDefault(
+                                        new TopicPartition(topic, each.partition()), 0L))
+                .toList();
     }
 
     /** The standby may have more, because a mirror keeps the offsets that expire in the source. */

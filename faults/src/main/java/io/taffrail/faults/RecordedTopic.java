@@ -106,9 +106,12 @@ final class RecordedTopic {
     }
 
     boolean hasDeletedRecords() {
+        return startOffsets().values().stream().allMatch(offset -> offset > 0);
+    }
+
+    Map<TopicPartition, Long> startOffsets() {
         try (var consumer = endpoints().consumer(Map.of())) {
-            return consumer.beginningOffsets(partitions()).values().stream()
-                    .allMatch(offset -> offset > 0);
+            return consumer.beginningOffsets(partitions());
         }
     }
 

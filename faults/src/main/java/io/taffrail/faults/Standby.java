@@ -137,11 +137,13 @@ final class Standby implements AutoCloseable {
         for (RecordedTopic each : topics) {
             // Also finds an aborted record, which the copy would not mark as such.
             List<ReadRecord> copied = each.readStored(target);
+            // The history also has deleted records. Retention can delete more until now.
+            Map<TopicPartition, Long> starts = each.startOffsets();
             CopyChecker.checkRecords(
                     each.name(),
                     each.equals(topics.getLast()),
-                    each.history().log(),
-                    copied,
+                    CopyChecker.from(starts, each.name(), each.history().log()),
+                    CopyChecker.from(starts, each.name(), copied),
                     System.nanoTime(),
                     result);
             records += copied.size();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.faults.CheckResult.Finding;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class CopyCheckerTest {
@@ -21,6 +22,13 @@ class CopyCheckerTest {
                 .containsExactly("offset 3 of t-0 is k=a at 0@3, but absent in the standby");
         assertThat(check(false, List.of(FIRST), List.of(FIRST, SECOND))).hasSize(1);
         assertThat(check(false, List.of(FIRST, SECOND), List.of(FIRST, moved))).hasSize(2);
+    }
+
+    @Test
+    void recordsThatTheSourceHasDeletedAreLeftOut() {
+        var starts = Map.of(new TopicPartition("t", 0), 5L);
+
+        assertThat(CopyChecker.from(starts, "t", List.of(FIRST, SECOND))).containsExactly(SECOND);
     }
 
     @Test
