@@ -27,6 +27,7 @@ class LogConfigsTest {
                     "min.insync.replicas",
                     "mirror.source",
                     "remote.log.delete.on.disable",
+                    "remote.log.never.compacted",
                     "restore.backup",
                     "restore.topic.id",
                     "unclean.leader.election.enable",
