@@ -69,7 +69,7 @@ final class DeadLetters {
         }
     }
 
-    /** Tools delete the settings that nobody has declared, so the default topics need none. */
+    /** Tools delete the settings that are not declared, so the default topics need none. */
     private boolean acceptsDeadLetters(String topic, EffectiveConfigs configs) {
         MetadataImage image = queues.ports.image().get();
         return image.configs(ConfigResource.topic(topic))

@@ -30,7 +30,7 @@ final class DownloadCache<V> {
     private static final long MS = 1_000_000;
     private static final long KEEP_NS = 2_000 * MS;
 
-    /** A part that nobody has used for so long counts as read. */
+    /** A part that is unused for so long counts as read. */
     private static final long ABANDONED_NS = 30_000 * MS;
 
     private static final long ADMIT_INTERVAL_MS = 50;

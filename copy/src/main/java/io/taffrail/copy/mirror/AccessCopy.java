@@ -139,7 +139,7 @@ final class AccessCopy {
                                 revoked));
     }
 
-    /** In between, nobody has more access than before or afterwards. */
+    /** In between, no user has more access than before or afterwards. */
     private void changeAcls(List<Acl> added, List<Acl> revoked) throws IOException {
         for (boolean widens : List.of(false, true)) {
             target.add(added.stream().filter(acl -> acl.allows() == widens).toList())

@@ -401,7 +401,7 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
         }
     }
 
-    /** For a file that nobody reads any more. It takes long, so it does not hold the lock. */
+    /** For a file that has no more readers. It takes long, so it does not hold the lock. */
     void deleteGradually() throws IOException {
         synchronized (this) {
             if (isDeleted) {

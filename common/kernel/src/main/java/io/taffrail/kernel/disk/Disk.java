@@ -43,7 +43,7 @@ public interface Disk {
     }
 
     /**
-     * Deletes a file that nobody reads any more, and frees its space in steps. A file system that
+     * Deletes a file that has no more readers, and frees its space in steps. A file system that
      * discards freed blocks would otherwise delay all other writes until it has discarded them all.
      */
     default void deleteGradually(Path file) throws IOException {
