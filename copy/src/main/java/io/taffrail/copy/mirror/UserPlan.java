@@ -144,8 +144,11 @@ final class UserPlan {
         if ((isWanted || isMarked) && !wanted.equals(own)) {
             own.keySet().forEach(mechanism -> change(user, mechanism, null));
             wanted.forEach((mechanism, credential) -> change(user, mechanism, credential));
-            if (!isWanted) {
+            // The source may have deleted and created the user between two rounds.
+            if (!isWanted || (wasDeleted && isMarked)) {
                 deleted.add(user);
+            }
+            if (!isWanted) {
                 copied.add(passwordMark(target, user));
             }
         }

@@ -206,6 +206,25 @@ class UserPlanTest {
     }
 
     @Test
+    void aUserWhoIsCreatedAgainDoesNotInheritTheKeysOfTheFormer() {
+        source = withUser(withUser(source, "ann", "first"), "bob", "first");
+        mirror();
+        for (String user : List.of("ann", "bob")) {
+            String id = "issued for " + user;
+            target =
+                    target.with(
+                            id, new ApiKey(id, user, "hash", 0, ApiKey.NEVER, "", Origin.NONE, 0));
+        }
+
+        source = withKey(withUser(without(source, "bob"), "bob", "second"), "new", "bob");
+        source = withUser(source, "ann", "second");
+        mirror();
+
+        assertThat(target.credentials("bob")).isEqualTo(source.credentials("bob"));
+        assertThat(target.apiKeys()).containsOnlyKeys("issued for ann", "new");
+    }
+
+    @Test
     void onlyASuperUserKeepsAPasswordOfTheTargetAndItsCopiedKeysStayValid() {
         source = withKey(withUser(source, "ann", "of the source"), "key", "admin");
         target = withUser(target, "ann", "of the target");
