@@ -278,7 +278,7 @@ final class Queue {
             waiting.removeIf(each -> each.remaining() == null);
             purgeThreshold = 2 * waiting.size();
         }
-        Rejection failure = writes.failure();
+        Rejection failure = isCopy() ? MirrorConfigs.copiedQueue(key.group()) : writes.failure();
         if (failure != null && isOneShot(fetch)) {
             fetch.fail(key, failure);
         }
@@ -299,6 +299,11 @@ final class Queue {
         step();
     }
 
+    /** A failover would skip the jobs that workers finish here while no mirror runs. */
+    private boolean isCopy() {
+        return MirrorConfigs.isCopiedQueue(queues.image(), partition.id().topic(), key.group());
+    }
+
     /** A gateway's receive. The other fetches can wait for a failure to end. */
     private static boolean isOneShot(QueueFetch fetch) {
         return !fetch.isFromMember && fetch.options.recordsMax() > 0;
@@ -311,7 +316,7 @@ final class Queue {
             return true;
         }
         // A change of the ordering reloads the queue once its writes are done.
-        if (isOrderingChanged || !state.canAcquire() || writes.failure() != null) {
+        if (isOrderingChanged || !state.canAcquire() || writes.failure() != null || isCopy()) {
             endTurn();
             return false;
         }

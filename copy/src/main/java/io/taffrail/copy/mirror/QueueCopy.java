@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the target's queues and webhooks follow the source's, also backward, so that no job is
- * skipped. It also undoes what workers and tools have done in the target. Used by one thread.
+ * skipped. It also undoes what tools have done in the target. Used by one thread.
  */
 final class QueueCopy {
 
@@ -122,8 +122,8 @@ final class QueueCopy {
     private Map<QueueKey, byte[]> readTarget(Snapshot source) {
         MetadataImage image = clusters.router().image();
         Map<UUID, TopicImage> topics = new HashMap<>();
-        for (Queue queue : source.queues().keySet()) {
-            if (image.topic(queue.topic()) instanceof TopicImage topic) {
+        for (String name : source.topics()) {
+            if (image.topic(name) instanceof TopicImage topic) {
                 topics.put(topic.id(), topic);
             }
         }
@@ -168,6 +168,12 @@ final class QueueCopy {
                                 && source.topics().contains(id.topic())
                                 && MirrorConfigs.isMirrored(target, id.topic()),
                 id -> copiesWebhooks && isSelected.test(id));
+        stored.keySet().stream()
+                .map(QueueKey::group)
+                .filter(group -> !options.selectsGroup(group))
+                .distinct()
+                .sorted()
+                .forEach(plan::planRelease);
         plan.notes.forEach(clusters.notes()::add);
         problems.addAll(plan.problems);
         return plan;
@@ -177,7 +183,6 @@ final class QueueCopy {
         MetadataImage target = clusters.router().image();
         String source = clusters.source().layout().clusterId();
         return target.configuredNames(ConfigResource.Type.GROUP).stream()
-                .filter(options::selectsGroup)
                 .filter(group ->
                         source.equals(
                                 target.configs(ConfigResource.group(group))
@@ -317,7 +322,9 @@ final class QueueCopy {
     private boolean removeDeleted(Snapshot source, CopiedEnds ends, QueuePlan plan) {
         boolean areGone = true;
         for (String name : markedGroups()) {
-            if (listed.get(name) instanceof Group group && group.isShareGroup()) {
+            if (options.selectsGroup(name)
+                    && listed.get(name) instanceof Group group
+                    && group.isShareGroup()) {
                 areGone &=
                         attempt(
                                 "deletion of queue " + name,

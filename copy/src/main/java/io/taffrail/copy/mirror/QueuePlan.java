@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how the settings of the target's queues and its webhooks must change. A group whose
- * settings have {@link MirrorConfigs#SOURCE} is a copy, which keeps its webhook from starting.
+ * settings have {@link MirrorConfigs#SOURCE} is a copy, which delivers no jobs until the promotion.
  * Pure.
  */
 final class QueuePlan {
@@ -141,6 +141,16 @@ final class QueuePlan {
                         "The copy of %s is deleted, because its URL has changed in the source."
                                 .formatted(id));
             }
+        }
+    }
+
+    /** Leaves a queue that is no longer copied to the target's workers. A webhook keeps waiting. */
+    void planRelease(String group) {
+        if (isCopy(group)
+                && target.access().webhooks().keySet().stream()
+                        .noneMatch(id -> id.group().equals(group))) {
+            settings.add(
+                    new ConfigChanged(ConfigResource.group(group), MirrorConfigs.SOURCE, null));
         }
     }
 

@@ -76,7 +76,7 @@ class MirrorQueuesTest {
     }
 
     @Test
-    void theWorkOfATrialWorkerIsUndoneAndAMemberIsAProblem() throws Exception {
+    void aCopiedQueueDeliversNoJobsAndUndoesResetsUntilThePromotion() throws Exception {
         primary.write("jobs", 6);
         work(primaryNode, 2);
         // The primary's queue never starts in this partition.
@@ -87,39 +87,83 @@ class MirrorQueuesTest {
         try (var _ = mirror()) {
             standby.awaitCopyOf(primary, "jobs");
             awaitQueues("current");
-            work(standbyNode, 5);
-            soon().until(() -> call(standbyNode, "GET", QUEUE, "").path("accepted").asInt() == 2);
+            assertThat(receiveInStandby()).contains("is mirrored", "--exclude-groups workers");
+            standby.admin
+                    .alterShareGroupOffsets(
+                            "workers",
+                            Map.of(
+                                    new TopicPartition("jobs", 0),
+                                    6L,
+                                    new TopicPartition("jobs", 1),
+                                    1L))
+                    .all()
+                    .get();
+            soon().until(() -> standbyStartOffset() == 2);
 
             Map<String, Object> settings =
                     Map.of("bootstrap.servers", standby.servers, "group.id", "workers");
             var text = new StringDeserializer();
             try (var member = new KafkaShareConsumer<>(settings, text, text)) {
                 member.subscribe(List.of("jobs"));
-                soon().until(() -> !member.poll(Duration.ofMillis(100)).isEmpty());
+                soon().until(() -> {
+                    assertThat(member.poll(Duration.ofMillis(100))).isEmpty();
+                    return member.metrics().entrySet().stream()
+                            .filter(each -> each.getKey().name().equals("fetch-total"))
+                            .anyMatch(each -> (double) each.getValue().metricValue() > 3);
+                });
                 awaitQueues("problem");
                 assertThat(fails(standby.mirror("status"))).contains("members in the target");
             }
             awaitQueues("current");
-            succeeds(standby.mirror("promote", "--force"));
         }
+        assertThat(receiveInStandby()).as("without a mirror").contains("is mirrored");
+        succeeds(standby.mirror("promote", "--force"));
         work(standbyNode, 5);
         assertThat(call(standbyNode, "GET", QUEUE, "").path("accepted").asInt()).isEqualTo(7);
     }
 
     @Test
+    void aQueueThatIsLeftOutContinuesInTheStandby() throws Exception {
+        primary.write("jobs", 3);
+        work(primaryNode, 2);
+        try (var _ = mirror()) {
+            standby.awaitCopyOf(primary, "jobs");
+            awaitQueues("current");
+        }
+
+        try (var _ = mirror("--exclude-groups", "workers")) {
+            work(standbyNode, 1);
+        }
+
+        assertThat(call(standbyNode, "GET", QUEUE, "").path("accepted").asInt()).isEqualTo(3);
+    }
+
+    private String receiveInStandby() {
+        return call(standbyNode, "POST", QUEUE + "/receive?limit=1&wait=3s", "").toString();
+    }
+
+    @Test
     void aMirrorThatLagsBehindAnotherDoesNotMoveAQueueBack() throws Exception {
         try (var producer = primary.producer()) {
-            for (int i = 0; i < 20; i++) {
-                producer.send(new ProducerRecord<>("jobs", 0, "key", "x".repeat(900_000))).get();
+            // The rate also delays the reading of queues, so each batch takes only a second.
+            for (int i = 0; i < 100; i++) {
+                producer.send(new ProducerRecord<>("jobs", 0, "key", "x".repeat(10_000))).get();
             }
         }
-        work(primaryNode, 19);
-        try (var _ = mirror("--rate", "10kB")) {
+        work(primaryNode, 99);
+        try (var _ = mirror("--rate", "10kB", "--parallel", "1")) {
             soon().ignoreExceptions().until(() -> !standby.ends("jobs").isEmpty());
             try (var _ = mirror()) {
-                soon().ignoreExceptions().until(() -> standbyStartOffset() == 19);
+                soon().ignoreExceptions().until(() -> standbyStartOffset() == 99);
             }
-            soon().during(Duration.ofSeconds(5)).until(() -> standbyStartOffset() == 19);
+            // A round begins with the settings, so the second change follows a whole round.
+            for (int limit : List.of(8, 9)) {
+                String setting = "\"share.delivery.count.limit\":\"" + limit + "\"";
+                call(primaryNode, "PUT", QUEUE, "{\"configs\":{" + setting + "}}");
+                soon().until(() ->
+                        call(standbyNode, "GET", QUEUE, "").toString().contains(setting));
+            }
+            assertThat(standbyStartOffset()).isEqualTo(99);
         }
     }
 

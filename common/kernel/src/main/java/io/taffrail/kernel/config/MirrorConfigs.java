@@ -116,6 +116,14 @@ public final class MirrorConfigs {
                 && image.configs(ConfigResource.group(group)).containsKey(SOURCE);
     }
 
+    /** Why a worker gets no jobs from a queue that {@link #isCopiedQueue is a copy}. */
+    public static Rejection copiedQueue(String group) {
+        return new Rejection(
+                ErrorCode.POLICY_VIOLATION,
+                "queue %s is mirrored, and delivers no jobs until `taffrail mirror promote`: use the source cluster or another queue, or run the mirror with --exclude-groups %s"
+                        .formatted(group, group));
+    }
+
     /** Clients do not retry this error code, whereas they wait for a topic that is restored. */
     public static Rejection readOnly(String topic) {
         return new Rejection(
