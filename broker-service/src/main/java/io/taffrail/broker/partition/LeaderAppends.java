@@ -320,7 +320,7 @@ final class LeaderAppends {
             if (results[i] instanceof Appended done) {
                 appended++;
                 records += done.newRecords();
-                bytes += done.isDuplicate() ? 0 : sizes[i];
+                bytes += done.isDuplicate() ? done.restoredBytes() : sizes[i];
             } else if (isUnconfirmed(results[i]) || hasUnknownSchema(appends.get(i), results[i])) {
                 held++;
             }

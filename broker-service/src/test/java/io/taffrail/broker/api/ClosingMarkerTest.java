@@ -112,6 +112,18 @@ class ClosingMarkerTest {
         assertThat(broker.partition().traffic().recordsIn()).isEqualTo(2);
     }
 
+    @Test
+    void onlyTheNewBytesOfAPartlySkippedWriteAreCounted() {
+        ByteBuffer first = record(0, new byte[1]);
+        ByteBuffer second = record(1, new byte[100]);
+        int sizeBytes = first.remaining() + second.remaining();
+        ByteBuffer both = ByteBuffer.allocate(sizeBytes).put(first.duplicate()).put(second).flip();
+
+        copy(first, both.duplicate(), both);
+
+        assertThat(broker.partition().traffic().bytesIn()).isEqualTo(sizeBytes);
+    }
+
     private void copy(ByteBuffer... batches) {
         for (ByteBuffer batch : batches) {
             broker.partition()

@@ -147,7 +147,7 @@ final class Appender {
                     switch (request.origin()) {
                         case RESTORE -> restore(request.batches(), leaderEpoch, nowMs);
                         // No transaction has records here, and its coordinator must not wait.
-                        case MARKER, NEXT_EPOCH_MARKER -> atEnd(0, false);
+                        case MARKER, NEXT_EPOCH_MARKER -> atEnd(0, 0, false);
                         case CLIENT, NEXT_EPOCH_CLIENT, CONFIRMED_CLIENT, COORDINATOR -> readOnly();
                     };
         }
@@ -195,23 +195,24 @@ final class Appender {
             expectedOffset = Math.max(expectedOffset, header.nextOffset());
             header.partitionLeaderEpoch(leaderEpoch);
         }
+        int newBytes = batches.limit() - first;
         AppendResult result =
-                appendCopies(
-                        batches.slice(first, batches.limit() - first),
-                        FreeSpace.Writer.PRODUCER,
-                        nowMs);
-        return result instanceof Rejected ? result : atEnd(newRecords, first > batches.position());
+                appendCopies(batches.slice(first, newBytes), FreeSpace.Writer.PRODUCER, nowMs);
+        return result instanceof Rejected
+                ? result
+                : atEnd(newRecords, newBytes, first > batches.position());
     }
 
     /** Reports the log end offset, and is acknowledged once the whole log is replicated. */
-    private Appended atEnd(long newRecords, boolean hasSkipped) {
+    private Appended atEnd(long newRecords, int newBytes, boolean hasSkipped) {
         return new Appended(
                 state.endOffset(),
                 state.endOffset() - 1,
                 BatchHeader.NO_TIMESTAMP,
                 state.logStartOffset(),
                 hasSkipped,
-                newRecords);
+                newRecords,
+                newBytes);
     }
 
     private @Nullable AppendResult checkProducer(AppendRequest request) throws IOException {

@@ -15,6 +15,7 @@ public sealed interface AppendResult {
      * @param isDuplicate for a restore, whether a batch was skipped. Otherwise, whether the batch
      *     was appended earlier; the offsets are then the original ones
      * @param newRecords how many records the request added to the log
+     * @param restoredBytes for a restore, the size of the batches that were not skipped
      */
     record Appended(
             long firstOffset,
@@ -22,7 +23,8 @@ public sealed interface AppendResult {
             long logAppendTimeMs,
             long logStartOffset,
             boolean isDuplicate,
-            long newRecords)
+            long newRecords,
+            int restoredBytes)
             implements AppendResult {
 
         public static final long UNKNOWN_OFFSET = -1;
@@ -40,7 +42,8 @@ public sealed interface AppendResult {
                     logAppendTimeMs,
                     logStartOffset,
                     isDuplicate,
-                    isDuplicate ? 0 : lastOffset - firstOffset + 1);
+                    isDuplicate ? 0 : lastOffset - firstOffset + 1,
+                    0);
         }
     }
 
