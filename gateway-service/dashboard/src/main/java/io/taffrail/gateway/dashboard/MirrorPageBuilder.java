@@ -83,7 +83,7 @@ record MirrorPageBuilder(MetadataImage image, Mirrors mirrors, Access access) {
                 row.copiedUpToMs() < 0 ? null : row.copiedUpToMs(),
                 access.isUnlimited() || row.problems().isEmpty()
                         ? row.problems()
-                        : List.of("Only a super user can see the details."));
+                        : List.of(ViewPermissions.HIDDEN_DETAILS));
     }
 
     private String sourceOf(String topic) {
@@ -102,7 +102,10 @@ record MirrorPageBuilder(MetadataImage image, Mirrors mirrors, Access access) {
                                 .findFirst()
                                 .map(each ->
                                         "Partition %d: %s"
-                                                .formatted(each.partition(), each.problem().text()))
+                                                .formatted(
+                                                        each.partition(),
+                                                        ViewPermissions.textOf(
+                                                                each.problem(), access)))
                                 .orElse(null));
     }
 

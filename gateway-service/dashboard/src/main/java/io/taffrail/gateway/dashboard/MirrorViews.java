@@ -2,6 +2,7 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.dashboard.ClusterViews.Problem;
 import io.taffrail.gateway.mirror.MirroredTopic;
+import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import java.util.List;
 import java.util.OptionalLong;
@@ -89,13 +90,13 @@ public final class MirrorViews {
     public record Copy(
             @Nullable String lagRecords, @Nullable Double lagSeconds, @Nullable String problem) {
 
-        static Copy of(MirroredTopic topic, int number) {
+        static Copy of(MirroredTopic topic, int number, Access access) {
             MirrorStatus.Partition partition = topic.partition(number);
             MirrorStatus.Problem problem = partition.problem();
             return new Copy(
                     text(partition.lagRecords()),
                     seconds(topic.lagMs(number)),
-                    problem == null ? null : problem.text());
+                    problem == null ? null : ViewPermissions.textOf(problem, access));
         }
     }
 

@@ -168,7 +168,7 @@ record TopicViewBuilder(
                             remoteBytes(topic, List.of(image)),
                             leader == null ? Map.of() : lags(leader),
                             Compaction.of(compacted.get(number)),
-                            copy == null ? null : MirrorViews.Copy.of(copy, number)));
+                            copy == null ? null : MirrorViews.Copy.of(copy, number, access)));
         }
         Map<String, Reader> groupViews = new TreeMap<>();
         readers.forEach((name, lags) ->

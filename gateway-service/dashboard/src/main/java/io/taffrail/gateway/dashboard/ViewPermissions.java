@@ -15,6 +15,7 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,8 @@ public final class ViewPermissions {
                     Operation.ALTER_CONFIGS);
 
     private static final Pattern NOT_IN_TOPIC_NAMES = Pattern.compile("[^A-Za-z0-9._-]+");
+
+    static final String HIDDEN_DETAILS = "Only a super user can see the details.";
 
     private ViewPermissions() {}
 
@@ -146,16 +149,36 @@ public final class ViewPermissions {
         // What a mirror reports beyond a topic can name any group or user.
         if (problem.page().equals("mirror")
                 && Objects.requireNonNullElse(problem.name(), "").isEmpty()) {
-            return Finding.of(
-                    finding.impact(),
-                    finding.key(),
-                    finding.brief(),
-                    problem.what(),
-                    problem.sinceMs(),
-                    "Only a super user can see the details.",
-                    problem.advice(),
-                    Finding.Page.of("mirror"));
+            return withoutDetails(finding);
         }
+        return withoutHiddenNames(
+                finding.key().equals("mirror/other") ? withoutDetails(finding) : finding,
+                image,
+                access);
+    }
+
+    private static Finding withoutDetails(Finding finding) {
+        Problem problem = finding.problem();
+        return Finding.of(
+                finding.impact(),
+                finding.key(),
+                finding.brief(),
+                problem.what(),
+                problem.sinceMs(),
+                HIDDEN_DETAILS,
+                problem.advice(),
+                Finding.Page.of("mirror"));
+    }
+
+    /** Below the level of standbys, a topic's status also has the problems of groups and users. */
+    static String textOf(MirrorStatus.Problem problem, Access access) {
+        return problem.kind() != MirrorStatus.Problem.Kind.OTHER || access.isUnlimited()
+                ? problem.text()
+                : HIDDEN_DETAILS;
+    }
+
+    private static Finding withoutHiddenNames(Finding finding, MetadataImage image, Access access) {
+        Problem problem = finding.problem();
         String group =
                 problem.page().equals("group") || problem.page().equals("queues")
                         ? problem.name()
