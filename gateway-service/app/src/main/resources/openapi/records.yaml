@@ -419,7 +419,7 @@ components:
     force:
       name: force
       in: query
-      description: Applies a change that would remove the last administrator.
+      description: Applies a change that would remove the last administrator, or that a mirror could undo.
       schema: {type: boolean}
     create_only:
       name: create_only

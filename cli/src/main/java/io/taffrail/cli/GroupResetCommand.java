@@ -66,6 +66,12 @@ final class GroupResetCommand implements Callable<Integer> {
     @Option(names = "--execute", description = "Apply the changes.")
     private boolean execute;
 
+    @Option(
+            names = "--force",
+            description =
+                    "Also reset offsets in mirrored topics, for a group that the mirror does not copy.")
+    private boolean isForced;
+
     @Mixin private DryRunOptions planned = new DryRunOptions();
 
     @Override
@@ -84,7 +90,7 @@ final class GroupResetCommand implements Callable<Integer> {
             MissingTopic.describe(admin, plan.topicIds().keySet())
                     .values()
                     .forEach(topic -> Permissions.require(topic, AclOperation.READ));
-            if (existing != null) {
+            if (existing != null && !isForced) {
                 requireLasting(admin, existing, plan.moves());
             }
             if (planned.confirm(plan.plan(), "--to", plan.position())) {

@@ -47,7 +47,7 @@ final class MirroredTopics {
             Admin admin, ConsumerGroupDescription group, Collection<PlannedPartition> partitions) {
         copiedTopic(admin, group, partitions)
                 .ifPresent(topic -> {
-                    throw MirroredChanges.ofOffsets(group.groupId(), topic);
+                    throw MirroredChanges.ofOffsets(group.groupId(), topic, "--force");
                 });
     }
 

@@ -50,11 +50,16 @@ public final class MirroredChanges {
                 : null;
     }
 
-    /** For an offset in a mirrored topic, of a group that has had no members in this cluster. */
-    public static PlanException ofOffsets(String group, String topic) {
+    /**
+     * For an offset in a mirrored topic, of a group that has had no members in this cluster. Only
+     * the operator knows whether the source has the group.
+     *
+     * @param override the caller's option that skips this check
+     */
+    public static PlanException ofOffsets(String group, String topic, String override) {
         return PlanException.invalid(
-                "Group %s is mirrored, and the mirror would restore its offsets in topic %s. Change them %s",
-                group, topic, REMEDY);
+                "Group %s is mirrored, and the mirror would restore its offsets in topic %s. Change them %s If the mirror does not copy this group, add %s.",
+                group, topic, REMEDY, override);
     }
 
     /** For the settings of a copied queue, or the definition of a copied webhook. */

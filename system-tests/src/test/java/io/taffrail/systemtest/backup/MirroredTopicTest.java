@@ -643,6 +643,14 @@ class MirroredTopicTest {
             assertThat(run.output()).contains("is mirrored", "in the source cluster");
             assertThat(run.exitCode()).isNotZero();
         }
+        assertThat(curl(group + "/offsets:reset?force=true", JSON, "-d{\"to\":\"1005\"}"))
+                .as("for a group that only the standby has")
+                .endsWith("200");
+        assertThat(committed("fraud", partition)).isEqualTo(1_005);
+        String forced =
+                "group reset fraud --to 1001 --execute --force -b " + node.bootstrapServers();
+        assertThat(TaffrailCommand.run(forced.split(" ")).exitCode()).isZero();
+        assertThat(committed("fraud", partition)).isEqualTo(1_001);
         // The source may not have the group, so its deletion is only announced.
         assertThat(
                         List.of(
@@ -766,6 +774,14 @@ class MirroredTopicTest {
     private static KafkaProducer<String, String> producer(Map<String, Object> settings) {
         return new KafkaProducer<>(
                 connection(settings), new StringSerializer(), new StringSerializer());
+    }
+
+    private static long committed(String group, TopicPartition partition) throws Exception {
+        return admin.listConsumerGroupOffsets(group)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .get(partition)
+                .offset();
     }
 
     private static long offset(String topic, OffsetSpec spec) throws Exception {

@@ -84,6 +84,9 @@ public final class GroupOffsetsController {
             throw Cluster.invalid("The field to is required. Specify the group's new position.");
         }
         ResetPlan plan = resets.plan(group, to, selection(body));
+        if (!PlanRequest.flag(request, "force")) {
+            resets.requireLasting(group, plan);
+        }
         String planId = planRequest.verify(plan.plan());
         if (!planRequest.isDryRun()) {
             resets.apply(group, plan);

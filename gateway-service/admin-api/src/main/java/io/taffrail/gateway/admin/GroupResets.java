@@ -64,11 +64,6 @@ public final class GroupResets {
         plan.topicIds()
                 .keySet()
                 .forEach(topic -> cluster.require(Operation.READ, ResourceKind.TOPIC, topic));
-        requireLasting(
-                group,
-                plan.moves().stream()
-                        .filter(move -> move.before() != null)
-                        .map(move -> move.partition().topic()));
         return plan;
     }
 
@@ -174,12 +169,15 @@ public final class GroupResets {
     }
 
     /** Rejects a change of offsets in these topics that their mirror would undo. */
-    private void requireLasting(Description group, Stream<String> topics) {
+    void requireLasting(Description group, ResetPlan plan) {
         MetadataImage image = cluster.image();
-        topics.filter(topic -> !group.hasHadMembers() && MirrorConfigs.isMirrored(image, topic))
+        plan.moves().stream()
+                .filter(move -> move.before() != null)
+                .map(move -> move.partition().topic())
+                .filter(topic -> !group.hasHadMembers() && MirrorConfigs.isMirrored(image, topic))
                 .findFirst()
                 .ifPresent(topic -> {
-                    throw MirroredChanges.ofOffsets(group.group(), topic);
+                    throw MirroredChanges.ofOffsets(group.group(), topic, "?force=true");
                 });
     }
 
