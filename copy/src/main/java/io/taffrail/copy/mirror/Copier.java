@@ -35,6 +35,7 @@ final class Copier implements AutoCloseable {
 
     private final Clusters clusters;
     private final Predicate<String> isSelected;
+    private final Predicate<String> staysDeleted;
     private final int workers;
     private final Run run;
     private final Tasks tasks;
@@ -65,15 +66,20 @@ final class Copier implements AutoCloseable {
     /** Why the settings of topics were not copied when they were last due. */
     private Map<String, String> staleSettings = Map.of();
 
+    /**
+     * @param staysDeleted whether a selected topic was promoted, and must not be created again
+     */
     Copier(
             Clusters clusters,
             Router.Metadata metadata,
             Predicate<String> isSelected,
+            Predicate<String> staysDeleted,
             int workers,
             Tasks tasks) {
         this.clusters = clusters;
         this.metadata = metadata;
         this.isSelected = isSelected;
+        this.staysDeleted = staysDeleted;
         this.workers = workers;
         this.tasks = tasks;
         this.run = clusters.run();
@@ -99,11 +105,17 @@ final class Copier implements AutoCloseable {
 
     /**
      * Whether every record that the source had at that time is copied, apart from the partitions
-     * that have stopped.
+     * that have stopped. Those must be in the status, where a forced promotion finds them.
      */
     boolean hasReached(Moment time) {
         Moment last = followed;
-        return last != null && last.msSince(time) >= 0 && copies.haveReached(time);
+        return last != null
+                && last.msSince(time) >= 0
+                && copies.haveReached(time)
+                && copies.views().stream()
+                        .filter(PartitionCopies.View::isStopped)
+                        .map(each -> statusLog.statuses().get(each.target().topicId()))
+                        .allMatch(MirroredTopic::hasStopped);
     }
 
     void start(@Nullable Reporter reportsAs) {
@@ -210,11 +222,17 @@ final class Copier implements AutoCloseable {
             boolean updatesSettings,
             Map<String, String> stale)
             throws IOException {
-        List<PublicCluster.Topic> topics =
-                source.topics().values().stream()
-                        .filter(topic ->
-                                !TopicPlan.isInternal(topic) && isSelected.test(topic.name()))
-                        .toList();
+        List<PublicCluster.Topic> topics = new ArrayList<>();
+        List<String> deleted = new ArrayList<>();
+        for (PublicCluster.Topic topic : source.topics().values()) {
+            if (!TopicPlan.isInternal(topic) && isSelected.test(topic.name())) {
+                if (staysDeleted.test(topic.name())) {
+                    deleted.add(topic.name());
+                } else {
+                    topics.add(topic);
+                }
+            }
+        }
         List<String> described =
                 topics.stream()
                         .map(PublicCluster.Topic::name)
@@ -222,6 +240,11 @@ final class Copier implements AutoCloseable {
                         .toList();
         Map<String, Outcome<Map<String, Setting>>> settings = clusters.source().settings(described);
         var plan = new TopicPlan(source, topics, settings, target);
+        deleted.forEach(name ->
+                plan.omitted.put(
+                        name,
+                        "it was promoted and then deleted. Copy it again by starting a mirror with --topics %s, or leave it out with --exclude %s"
+                                .formatted(name, name)));
         for (MirroredTopic topic : plan.continued) {
             var outcome = settings.get(topic.name());
             if (outcome != null && outcome.hasFailed() && !outcome.isRetriable()) {

@@ -8,8 +8,10 @@ import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.kafka.TopicChanges;
 import io.taffrail.copy.kafka.TopicChanges.Change;
 import io.taffrail.copy.run.CopyException;
+import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.protocol.client.NodeAddress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,6 +21,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -38,14 +43,32 @@ final class Fence {
 
     /** Fails if the target would reject the promotion, and changes nothing. */
     void check(List<MirroredTopic> topics) {
-        promote(topics, true);
+        promote(topics, Set.of(), true);
     }
 
-    void promote(List<MirroredTopic> topics) {
-        promote(topics, false);
+    /**
+     * @param statuses by topic id. A topic without one may lack any of its records
+     */
+    void promote(List<MirroredTopic> topics, Map<UUID, MirrorStatus> statuses) {
+        MetadataImage image = router.image();
+        Set<String> detached =
+                topics.stream()
+                        .filter(topic ->
+                                Primary.isStandby(image)
+                                        && KeyedRecords.isAttached(topic, image)
+                                        && KeyedRecords.mayLackRecords(
+                                                topic, statuses.get(topic.image().id())))
+                        .map(MirroredTopic::name)
+                        .collect(Collectors.toCollection(TreeSet::new));
+        promote(topics, detached, false);
+        if (!detached.isEmpty()) {
+            notes.add(
+                    "The source's idempotency keys do not apply to these topics, which may lack their records: %s. A repeated request can be written twice."
+                            .formatted(Names.listed(detached)));
+        }
     }
 
-    private void promote(List<MirroredTopic> topics, boolean isDryRun) {
+    private void promote(List<MirroredTopic> topics, Set<String> detached, boolean isDryRun) {
         Map<String, String> rejected =
                 router.retry(
                         "promote the topics",
@@ -59,7 +82,8 @@ final class Fence {
                                             "Topic %s has been deleted in the target.",
                                             topic.name());
                                 }
-                                changes.add(promotionOf(topic, image));
+                                changes.add(
+                                        promotionOf(topic, image, detached.contains(topic.name())));
                             }
                             return new TopicChanges(router).configure(changes, isDryRun);
                         });
@@ -70,14 +94,16 @@ final class Fence {
         }
     }
 
-    private static Change promotionOf(MirroredTopic topic, MetadataImage image) {
-        String name = MirrorConfigs.IN_PROGRESS;
-        return Primary.isStandby(image)
-                ? new Change(
-                        topic.name(),
-                        Map.of(name, MirrorConfigs.promotionOf(topic.image())),
-                        Set.of())
-                : new Change(topic.name(), Map.of(), Set.of(name));
+    private static Change promotionOf(MirroredTopic topic, MetadataImage image, boolean detaches) {
+        if (!Primary.isStandby(image)) {
+            return new Change(topic.name(), Map.of(), Set.of(MirrorConfigs.IN_PROGRESS));
+        }
+        Map<String, String> settings = new TreeMap<>();
+        settings.put(MirrorConfigs.IN_PROGRESS, MirrorConfigs.promotionOf(topic.image()));
+        if (detaches) {
+            settings.put(BackupConfigs.ORIGINAL_TOPIC_ID, topic.image().id().toString());
+        }
+        return new Change(topic.name(), settings, Set.of());
     }
 
     /**

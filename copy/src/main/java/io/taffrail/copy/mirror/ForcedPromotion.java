@@ -8,10 +8,13 @@ import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Makes mirrored topics writable as they are, without the source. */
@@ -36,22 +39,29 @@ public final class ForcedPromotion {
         Promotion.requireAny(selected, options, "from any cluster");
         List<MirroredTopic> topics =
                 selected.stream().filter(topic -> !topic.isPromoted()).toList();
-        Map<PartitionRef, Long> ends = Map.of();
+        Map<UUID, MirrorStatus> statuses = readStatuses(router, run, notes);
+        Map<PartitionRef, Long> ends = new HashMap<>();
         if (!isDryRun) {
             var fence = new Fence(router, new Notes(notes));
             reserveSchemaIds(router, fence, topics, topics, run);
-            fence.promote(topics);
-            ends = fence.await(selected);
-            new PromotedTopics(router, run, new Notes(notes)).remember(selected);
+            fence.promote(topics, statuses);
+            ends.putAll(fence.await(selected));
+            new PromotedTopics(router, run, new Notes(notes)).remember(selected, Map.of());
         }
+        return topics.stream()
+                .map(topic ->
+                        TopicStatus.of(topic, statuses.get(topic.image().id()), ends, run.nowMs()))
+                .toList();
+    }
+
+    /** A failover must also work without them. */
+    private static Map<UUID, MirrorStatus> readStatuses(
+            Router router, Run run, Consumer<String> notes) {
         try {
-            return TopicStatus.readOf(router, topics, ends, run);
+            return new StatusLog(router, run).read();
         } catch (CopyException e) {
             notes.accept("It is not known what may be missing. " + e.getMessage());
-            Map<PartitionRef, Long> known = ends;
-            return topics.stream()
-                    .map(topic -> TopicStatus.of(topic, null, known, run.nowMs()))
-                    .toList();
+            return Map.of();
         }
     }
 

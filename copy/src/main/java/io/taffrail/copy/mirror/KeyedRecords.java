@@ -5,20 +5,21 @@ import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
+import io.taffrail.kernel.config.BackupConfigs;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
-import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds records of the source that no copy will reach. An idempotency key does not name its topics,
- * so any such record holds back all keys. The caller refreshes the metadata.
+ * Keeps a copied idempotency key from confirming records that the target lacks. A key does not name
+ * its topics, so it waits for all copies that advance. A topic that is promoted without all its
+ * records is detached from the keys instead. The caller refreshes the metadata.
  */
 final class KeyedRecords {
 
@@ -27,31 +28,37 @@ final class KeyedRecords {
     /** The mirrored and promoted topics to which new keys of the source can refer. */
     static List<MirroredTopic> topics(Clusters clusters) {
         Layout source = clusters.source().layout();
-        return MirroredTopic.allIn(new Router.Metadata(clusters.router().image(), Map.of()))
-                .stream()
+        MetadataImage image = clusters.router().image();
+        return MirroredTopic.allIn(new Router.Metadata(image, Map.of())).stream()
                 .filter(topic ->
                         topic.isFrom(source)
                                 && topic.in(source) != null
+                                && (!topic.isPromoted() || isAttached(topic, image))
                                 && !topic.name().equals(StateTopics.SCHEMAS))
                 .toList();
+    }
+
+    /** Whether the topic hashes its keys with the id that it has in the source. */
+    static boolean isAttached(MirroredTopic topic, MetadataImage target) {
+        return !BackupConfigs.idempotencyScope(target, topic.image())
+                .equals(topic.image().id().toString());
+    }
+
+    /** Whether keys can be ahead of the copy, because it has stopped or has never caught up. */
+    static boolean mayLackRecords(MirroredTopic topic, @Nullable MirrorStatus status) {
+        return MirroredTopic.hasStopped(status)
+                || PartitionRef.allOf(topic.image()).stream()
+                        .anyMatch(
+                                each -> PartitionCopies.statusOf(each, status).copiedUpToMs() < 0);
     }
 
     /**
      * Why the keys that were read before this call must not be copied; null if waiting for the
      * copies of the topics is enough.
-     *
-     * @param views what this process knows, and may not have reported yet
      */
-    static @Nullable String obstacle(
-            Clusters clusters, Map<UUID, MirrorStatus> statuses, List<PartitionCopies.View> views) {
+    static @Nullable String obstacle(Clusters clusters, Map<UUID, MirrorStatus> statuses) {
         for (MirroredTopic topic : topics(clusters)) {
             MirrorStatus status = statuses.get(topic.image().id());
-            if (hasDiverged(topic, status, views)) {
-                return problem("the copy of topic %s has stopped".formatted(topic.name()))
-                        + (topic.isPromoted()
-                                ? ""
-                                : " Delete that topic in the target to copy it again.");
-            }
             if (topic.isPromoted() && hasLaterRecords(clusters, topic, status)) {
                 return problem(
                         "topic %s is promoted, and may lack records of the source"
@@ -77,18 +84,6 @@ final class KeyedRecords {
                         "topic %s lacks partitions in the target".formatted(topic.name()));
             }
         }
-    }
-
-    private static boolean hasDiverged(
-            MirroredTopic topic, @Nullable MirrorStatus status, List<PartitionCopies.View> views) {
-        return Stream.concat(
-                        Stream.ofNullable(status)
-                                .flatMap(each -> each.partitions().stream())
-                                .flatMap(each -> Stream.ofNullable(each.problem())),
-                        views.stream()
-                                .filter(each -> each.target().topicId().equals(topic.image().id()))
-                                .flatMap(each -> Stream.ofNullable(each.problem())))
-                .anyMatch(problem -> problem.kind() == Problem.Kind.DIVERGENCE);
     }
 
     private static boolean hasLaterRecords(

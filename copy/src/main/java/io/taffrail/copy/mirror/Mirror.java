@@ -92,7 +92,8 @@ public final class Mirror {
         run.progress().describe("starting the mirror");
         Router.Metadata target = connect();
         promoted.forget(clusters.source().layout(), options.topics());
-        try (var copier = new Copier(clusters, target, this::copies, workers, tasks)) {
+        try (var copier =
+                new Copier(clusters, target, options::copies, this::staysDeleted, workers, tasks)) {
             List<Kind> kinds =
                     new ArrayList<>(
                             List.of(Kind.RECORDS, Kind.GROUPS, Kind.QUEUES, Kind.IDEMPOTENCY_KEYS));
@@ -136,18 +137,8 @@ public final class Mirror {
     }
 
     /** A promoted topic belongs to the target's operators, and stays deleted. */
-    private boolean copies(String topic) {
-        if (!options.copies(topic)) {
-            return false;
-        }
-        boolean isDeleted = promoted.contains(clusters.source().layout(), topic);
-        if (isDeleted) {
-            clusters.notes()
-                    .add(
-                            "Topic %s is not copied, because it was promoted and then deleted. To copy it again, start a mirror with --topics %s."
-                                    .formatted(topic, topic));
-        }
-        return !isDeleted;
+    private boolean staysDeleted(String topic) {
+        return promoted.contains(clusters.source().layout(), topic);
     }
 
     private Router.Metadata connect() {
@@ -231,10 +222,6 @@ public final class Mirror {
         }
         return keys.copy(() -> {
             Moment read = run.now();
-            Round withheld = withheldKeys(copier);
-            if (withheld != null) {
-                return withheld;
-            }
             while (!copier.hasReached(read) || !haveOthersReached(read, copier.statusLog())) {
                 if (tasks.isStopped()) {
                     throw new IOException("the mirror is stopping");
@@ -242,8 +229,7 @@ public final class Mirror {
                 tasks.pause(PartitionCopies.POLL_MS / 2);
             }
             KeyedRecords.requireAllPartitions(clusters);
-            // A partition that stops also ends the wait.
-            return withheldKeys(copier);
+            return hasPromotedTopic(copier) ? Round.OFF : null;
         });
     }
 
@@ -251,16 +237,6 @@ public final class Mirror {
     private boolean hasPromotedTopic(Copier copier) throws IOException {
         return MirroredTopic.firstMoved(clusters, copier.statusLog().statuses()) != null
                 || KeyedRecords.topics(clusters).stream().anyMatch(MirroredTopic::isPromoted);
-    }
-
-    private @Nullable Round withheldKeys(Copier copier) throws IOException {
-        if (hasPromotedTopic(copier)) {
-            return Round.OFF;
-        }
-        String why =
-                KeyedRecords.obstacle(
-                        clusters, copier.statusLog().statuses(), copier.copies().views());
-        return why == null ? null : new Round(MirrorStatus.UNKNOWN, List.of(why));
     }
 
     /** Whether the mirrors of the source's other topics have the records as of that time. */
@@ -287,9 +263,9 @@ public final class Mirror {
     /** Changes nothing. */
     public Plan plan() {
         Router.Metadata target = connect();
-        Predicate<String> isCopied =
-                name -> options.topics().contains(name) ? options.copies(name) : copies(name);
-        var copier = new Copier(clusters, target, isCopied, workers, tasks);
+        Predicate<String> staysDeleted =
+                name -> !options.topics().contains(name) && staysDeleted(name);
+        var copier = new Copier(clusters, target, options::copies, staysDeleted, workers, tasks);
         TopicPlan plan =
                 clusters.source()
                         .retry(

@@ -39,10 +39,15 @@ final class PromotedTopics {
         this.log = new StatusLog(router, run);
     }
 
-    /** Follows the fence, so a failure does not fail the promotion. */
-    void remember(List<MirroredTopic> topics) {
+    /**
+     * Follows the fence, so a failure does not fail the promotion.
+     *
+     * @param statuses those that this command has seen to be final, by topic id
+     */
+    void remember(List<MirroredTopic> topics, Map<UUID, MirrorStatus> statuses) {
         try {
             if (router.image().topic(MirrorStatus.TOPIC) != null) {
+                log.writeFinal(statuses);
                 log.writeMarks(topics.stream().map(PromotedTopics::markOf).toList(), 0L);
             }
         } catch (CopyException e) {

@@ -32,7 +32,6 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +49,9 @@ public final class Promotion {
 
     /** Whether known problems are only warnings. */
     private boolean isForced;
+
+    /** Begins each error. An operator must not take promoted topics for mirrored ones. */
+    private String outcome = "Nothing was promoted";
 
     /** What the source's clients can change. */
     private record Activity(
@@ -94,7 +96,7 @@ public final class Promotion {
     public List<Forced> finishAndForce(long idleMs, int workers, boolean isDryRun) {
         isForced = true;
         List<MirroredTopic> topics = run(idleMs, workers, isDryRun);
-        List<TopicStatus> statuses = TopicStatus.readOf(clusters.router(), topics, Map.of(), run);
+        List<TopicStatus> statuses = TopicStatus.readOf(clusters.router(), topics, run);
         Layout source = clusters.source().layout();
         List<Forced> forced = new ArrayList<>();
         for (int i = 0; i < topics.size(); i++) {
@@ -123,18 +125,29 @@ public final class Promotion {
                 topics.stream()
                         .map(MirroredTopic::name)
                         .collect(Collectors.toCollection(TreeSet::new));
+        List<String> earlier =
+                selected.stream()
+                        .filter(MirroredTopic::isPromoted)
+                        .map(MirroredTopic::name)
+                        .toList();
+        if (!earlier.isEmpty()) {
+            outcome =
+                    "An earlier command promoted %s. Nothing more was promoted"
+                            .formatted(Names.listed(earlier));
+        }
         var promoted = new PromotedTopics(clusters.router(), run, clusters.notes());
         if (topics.isEmpty()) {
             new Fence(clusters.router(), clusters.notes()).await(selected);
             if (!isDryRun) {
-                promoted.remember(selected);
+                promoted.remember(selected, Map.of());
             }
             requireAllTopics(selected);
             return List.of();
         }
         requireAllTopics(selected);
         var tasks = new Tasks(run, clusters.notes());
-        try (var copier = new Copier(clusters, target, names::contains, workers, tasks)) {
+        try (var copier =
+                new Copier(clusters, target, names::contains, _ -> false, workers, tasks)) {
             var positions = new PositionCopy(clusters, options, copier.copies());
             Activity first = read(topics, positions);
             long idleUntilMs = run.stopwatchMs() + idleMs;
@@ -176,9 +189,9 @@ public final class Promotion {
                                                     statuses.get(topic.image().id())))
                             .toList();
             ForcedPromotion.reserveSchemaIds(clusters.router(), fence, topics, unfinished, run);
-            fence.promote(topics);
+            fence.promote(topics, statuses);
             tasks.stop();
-            promoted.remember(selected);
+            promoted.remember(selected, statuses);
             fence.await(selected);
             noteWebhooks(names);
             return topics;
@@ -235,8 +248,8 @@ public final class Promotion {
             problems.forEach(clusters.notes()::add);
         } else if (!problems.isEmpty()) {
             throw new CopyException(
-                    "Nothing was promoted, because the target would be incomplete. Resolve this, or accept it with --force.%n  %s",
-                    firstOf(problems));
+                    "%s, because the target would be incomplete. Resolve this, or accept it with --force.%n  %s",
+                    outcome, firstOf(problems));
         }
     }
 
@@ -372,11 +385,11 @@ public final class Promotion {
         }
     }
 
-    private static CopyException incomplete(Map<String, String> problems, String condition) {
+    private CopyException incomplete(Map<String, String> problems, String condition) {
         String topics = String.join(",", new TreeSet<>(problems.values()));
         return new CopyException(
-                "Nothing was promoted, because these copies are not complete. Leave them out with `--exclude %s`, or first promote them as they are with `--force --topics %s`%s.%n  %s",
-                topics, topics, condition, firstOf(problems.keySet()));
+                "%s, because these copies are not complete. Leave them out with `--exclude %s`, or first promote them as they are with `--force --topics %s`%s.%n  %s",
+                outcome, topics, topics, condition, firstOf(problems.keySet()));
     }
 
     private void requireAllGroups(List<String> problems) {
@@ -384,8 +397,7 @@ public final class Promotion {
             problems.forEach(clusters.notes()::add);
         } else if (!problems.isEmpty()) {
             throw new CopyException(
-                    "Nothing was promoted, because some groups cannot be copied.%n  %s",
-                    firstOf(problems));
+                    "%s, because some groups cannot be copied.%n  %s", outcome, firstOf(problems));
         }
     }
 
@@ -428,8 +440,8 @@ public final class Promotion {
                 after.queues().busySince(before.queues()));
         if (!reasons.isEmpty()) {
             throw new CopyException(
-                    "Nothing was promoted, because the source is still in use. Stop its clients and retry.%n  %s",
-                    String.join("\n  ", reasons));
+                    "%s, because the source is still in use. Stop its clients and retry.%n  %s",
+                    outcome, String.join("\n  ", reasons));
         }
     }
 
@@ -543,9 +555,7 @@ public final class Promotion {
             throws IOException {
         Moment read = run.now();
         Router.Metadata target = clusters.router().refresh();
-        String why =
-                KeyedRecords.obstacle(
-                        clusters, copier.statusLog().statuses(), copier.copies().views());
+        String why = KeyedRecords.obstacle(clusters, copier.statusLog().statuses());
         if (why != null) {
             return withheld(why);
         }
@@ -555,7 +565,8 @@ public final class Promotion {
                         .map(MirroredTopic::name)
                         .collect(Collectors.toCollection(TreeSet::new));
         var tasks = new Tasks(run, clusters.notes());
-        try (var rest = new Copier(clusters, target, others::contains, workers, tasks)) {
+        try (var rest =
+                new Copier(clusters, target, others::contains, _ -> false, workers, tasks)) {
             if (!others.isEmpty()) {
                 rest.start(null);
             }
@@ -571,13 +582,7 @@ public final class Promotion {
             }
             clusters.router().refresh();
             KeyedRecords.requireAllPartitions(clusters);
-            why =
-                    KeyedRecords.obstacle(
-                            clusters,
-                            copier.statusLog().statuses(),
-                            Stream.of(copier, rest)
-                                    .flatMap(each -> each.copies().views().stream())
-                                    .toList());
+            why = KeyedRecords.obstacle(clusters, copier.statusLog().statuses());
             return why == null ? null : withheld(why);
         }
     }
@@ -585,8 +590,7 @@ public final class Promotion {
     private void previewKeys(StatusLog log) {
         KeyCopy.Records never =
                 () ->
-                        KeyedRecords.obstacle(clusters, log.statuses(), List.of())
-                                        instanceof String why
+                        KeyedRecords.obstacle(clusters, log.statuses()) instanceof String why
                                 ? withheld(why)
                                 : Round.OFF;
         requireCopied(

@@ -39,12 +39,14 @@ final class StatusLog {
     private static final int BATCH_BYTES = 512 << 10;
     private static final int FETCH_BYTES = 4 << 20;
     private static final byte MARK = 2;
-    private static final int MARK_KEY_BYTES = 17;
+    private static final byte FINAL_STATUS = 3;
+    private static final int TYPED_KEY_BYTES = 17;
 
     private final Router router;
     private final Run run;
     private final Logs logs;
     private final Map<UUID, MirrorStatus> latest = new HashMap<>();
+    private final Map<UUID, MirrorStatus> promoted = new HashMap<>();
     private final Map<UUID, MirrorReport> reports = new ConcurrentHashMap<>();
     private final Map<UUID, Long> marks = new ConcurrentHashMap<>();
     private volatile Map<UUID, MirrorStatus> statuses = Map.of();
@@ -90,6 +92,7 @@ final class StatusLog {
                                     batch, new BatchHeader().wrap(batch, 0), this::apply));
             position = fetched.isMismatched() ? fetched.startOffset() : chunk.endOffset();
         }
+        latest.putAll(promoted);
         statuses = Map.copyOf(latest);
         return statuses;
     }
@@ -102,12 +105,15 @@ final class StatusLog {
         }
         UUID topicId = MirrorStatus.topicId(key);
         UUID mirrorId = MirrorReport.mirrorId(key);
+        int type = key.remaining() == TYPED_KEY_BYTES ? key.get() : -1;
         try {
             if (topicId != null && value != null) {
                 latest.merge(topicId, MirrorStatus.decode(value), StatusLog::withLastingFacts);
             } else if (mirrorId != null && value != null) {
                 reports.put(mirrorId, MirrorReport.decode(value));
-            } else if (key.remaining() == MARK_KEY_BYTES && key.get() == MARK) {
+            } else if (type == FINAL_STATUS && value != null) {
+                promoted.put(new FieldReader(key).uuid(), MirrorStatus.decode(value));
+            } else if (type == MARK) {
                 marks.compute(
                         new FieldReader(key).uuid(),
                         (_, _) ->
@@ -150,6 +156,16 @@ final class StatusLog {
         append(all.keySet(), MirrorStatus::key, id -> Objects.requireNonNull(all.get(id)).encode());
     }
 
+    /** For promoted topics. A mirror that reports them once more cannot replace these. */
+    void writeFinal(Map<UUID, MirrorStatus> all) {
+        if (Primary.isStandby(router.image())) {
+            append(
+                    all.keySet(),
+                    id -> key(FINAL_STATUS, id),
+                    id -> Objects.requireNonNull(all.get(id)).encode());
+        }
+    }
+
     void write(UUID mirrorId, MirrorReport report) {
         append(List.of(mirrorId), MirrorReport::key, _ -> report.encode());
     }
@@ -163,14 +179,14 @@ final class StatusLog {
         var number = new FieldWriter();
         number.number(value == null ? 0 : value);
         if (Primary.isStandby(router.image())) {
-            append(ids, StatusLog::markKey, _ -> value == null ? null : number.toBytes());
+            append(ids, id -> key(MARK, id), _ -> value == null ? null : number.toBytes());
         }
         ids.forEach(id -> marks.compute(id, (_, _) -> value));
     }
 
-    private static byte[] markKey(UUID id) {
+    private static byte[] key(byte type, UUID id) {
         var out = new FieldWriter();
-        out.u8(MARK);
+        out.u8(type);
         out.uuid(id);
         return out.toBytes();
     }

@@ -48,11 +48,10 @@ public record TopicStatus(
         return Overview.read(target, options, run).topics();
     }
 
-    static List<TopicStatus> readOf(
-            Router router, List<MirroredTopic> topics, Map<PartitionRef, Long> ends, Run run) {
+    static List<TopicStatus> readOf(Router router, List<MirroredTopic> topics, Run run) {
         Map<UUID, MirrorStatus> reported = new StatusLog(router, run).read();
         return topics.stream()
-                .map(topic -> of(topic, reported.get(topic.image().id()), ends, run.nowMs()))
+                .map(topic -> of(topic, reported.get(topic.image().id()), Map.of(), run.nowMs()))
                 .toList();
     }
 

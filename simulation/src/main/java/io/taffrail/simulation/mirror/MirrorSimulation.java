@@ -66,9 +66,6 @@ public final class MirrorSimulation {
     private final TargetTraffic traffic;
     private final KeyedWrites keyed;
 
-    /** Whether a stopped topic holds back the idempotency keys, which takes a forced promotion. */
-    private boolean areKeysWithheld;
-
     private int sweptSteps;
     private int crashes;
     private int records;
@@ -252,16 +249,9 @@ public final class MirrorSimulation {
     private @Nullable String promote(MirrorOptions options, int crashStep, long idleMs) {
         return attempt(
                 crashStep,
-                command -> {
-                    var promotion =
-                            new Promotion(
-                                    command.source, command.target, options, command.run, _ -> {});
-                    if (areKeysWithheld) {
-                        promotion.finishAndForce(idleMs, workers, false);
-                    } else {
-                        promotion.promote(idleMs, workers, false);
-                    }
-                });
+                command ->
+                        new Promotion(command.source, command.target, options, command.run, _ -> {})
+                                .promote(idleMs, workers, false));
     }
 
     private void promoteTooEarly() {
@@ -293,10 +283,7 @@ public final class MirrorSimulation {
         for (int failures = 0; !isPromoted.get(); ) {
             String failure = promote(options(stopped.keySet()), crashStep(200), 0);
             isPromoted.set(failure == null);
-            if (failure != null
-                    && !failure.isEmpty()
-                    && !excludeStopped(failure)
-                    && !acceptWithheldKeys(failure)) {
+            if (failure != null && !failure.isEmpty() && !excludeStopped(failure)) {
                 Violation.require(
                         ++failures < 4, "a promotion fails in healthy clusters: " + failure);
                 source.sleeper.sleep(2_000);
@@ -317,17 +304,6 @@ public final class MirrorSimulation {
                                     line.replaceFirst(".*?: ", "")));
         }
         return stopped.size() > before;
-    }
-
-    private boolean acceptWithheldKeys(String failure) {
-        String cause = "keys are not copied, because the copy of topic %s has stopped";
-        boolean isAccepted =
-                !areKeysWithheld
-                        && stopped.keySet().stream()
-                                .filter(Clients::isCompacted)
-                                .anyMatch(topic -> failure.contains(cause.formatted(topic)));
-        areKeysWithheld |= isAccepted;
-        return isAccepted;
     }
 
     private void check() {
@@ -360,7 +336,7 @@ public final class MirrorSimulation {
                         Objects.requireNonNull(statuses.get(name)).partitions().get(i).problem());
             }
         }
-        if (release == Release.TAFFRAIL && !areKeysWithheld) {
+        if (release == Release.TAFFRAIL) {
             keyed.requireAllIn(traffic.copiedKeys());
         }
         checkVerification();

@@ -30,8 +30,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * Watches what mirrors send to the target. No group, queue or idempotency key is ever ahead of the
- * copied records.
+ * Watches what mirrors send to the target. No group or queue is ever ahead of the copied records.
+ * Neither is an idempotency key, unless the status already shows that its topic has diverged.
  */
 final class TargetTraffic {
 
@@ -41,6 +41,7 @@ final class TargetTraffic {
     private final Map<PartitionRef, Set<Long>> sent = new HashMap<>();
     private final Map<PartitionRef, Long> neededFrom = new HashMap<>();
     private final Set<Long> keys = new HashSet<>();
+    private final Set<UUID> diverged = new HashSet<>();
     private final ToLongFunction<PartitionRef> sourceEnds;
 
     /**
@@ -132,6 +133,10 @@ final class TargetTraffic {
             List<MirrorStatus.Partition> all =
                     topicId == null ? List.of() : MirrorStatus.decode(record.value()).partitions();
             for (int i = 0; topicId != null && i < all.size(); i++) {
+                if (all.get(i).problem() instanceof MirrorStatus.Problem problem
+                        && problem.kind() == MirrorStatus.Problem.Kind.DIVERGENCE) {
+                    diverged.add(topicId);
+                }
                 if (all.get(i).copiedUpToMs() >= 0) {
                     neededFrom.computeIfAbsent(
                             partition(WireIds.wire(topicId), i), sourceEnds::applyAsLong);
@@ -144,7 +149,7 @@ final class TargetTraffic {
         TopicImage topic = site.image().topic(KeyedWrites.TOPIC);
         long endOffset =
                 topic == null ? 0 : ends.getOrDefault(PartitionRef.allOf(topic).getFirst(), 0L);
-        if (key > endOffset) {
+        if (key > endOffset && (topic == null || !diverged.contains(topic.id()))) {
             throw new Violation(
                     "the key for offset %d is copied, but the records end at %d",
                     key - 1, endOffset);

@@ -13,10 +13,15 @@ import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.mirror.ForcedPromotion;
 import io.taffrail.copy.mirror.Mirror;
 import io.taffrail.copy.mirror.MirrorOptions;
+import io.taffrail.copy.mirror.Overview;
 import io.taffrail.copy.mirror.Promotion;
+import io.taffrail.copy.mirror.TopicStatus;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
@@ -35,6 +40,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
@@ -74,18 +81,115 @@ class PromotionTest {
         });
     }
 
-    @Test
-    void aDivergedPartitionHoldsBackTheKeys() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eitherAdviceForADivergedTopicPromotesTheRestWithTheirKeys(boolean isLeftOut) {
         afterTheFirstCopy(() -> {
-            String problem = "keys are not copied, because the copy of topic keyed has stopped";
-            appendForeignBatch(KeyedWrites.TOPIC);
+            appendForeignBatch(SCRATCH);
+            append(SCRATCH);
+            keyed.write();
+            assertThatThrownBy(() -> promotion(ALL).promote(0, 2, false))
+                    .hasMessageContainingAll("--exclude scratch", "--force --topics scratch");
+
+            if (!isLeftOut) {
+                promotion(only(SCRATCH)).finishAndForce(0, 2, false);
+                keyed.write();
+                whileMirroring(ALL, () -> await(() -> traffic.copiedKeys().contains(3L)));
+            }
             keyed.write();
 
-            whileMirroring(ALL, () -> awaitNote(problem));
+            assertThat(promotion(isLeftOut ? without(SCRATCH) : ALL).promote(0, 2, false))
+                    .hasSize(2);
+            keyed.requireAllIn(traffic.copiedKeys());
+            assertThat(keysApplyTo(KeyedWrites.TOPIC)).isTrue();
+        });
+    }
 
-            requireRejection(only(SCRATCH), problem);
-            promotion(ALL).finishAndForce(0, 2, false);
-            assertThat(traffic.copiedKeys()).containsExactly(1L);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keysDoNotApplyToATopicThatIsPromotedAfterADivergence(boolean hasSource) {
+        afterTheFirstCopy(() -> {
+            appendForeignBatch(KeyedWrites.TOPIC);
+            keyed.write();
+            keyed.write();
+            whileMirroring(ALL, () -> await(() -> traffic.copiedKeys().contains(3L)));
+
+            if (hasSource) {
+                promotion(ALL).finishAndForce(0, 2, false);
+            } else {
+                force(target.connect());
+            }
+
+            assertThat(keysApplyTo(KeyedWrites.TOPIC)).isFalse();
+            assertThat(keysApplyTo(SCRATCH)).isTrue();
+            awaitNote("The source's idempotency keys do not apply to these topics");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keysApplyToATopicThatIsCopiedAgainOnlyOnceItIsComplete(boolean isComplete) {
+        afterTheFirstCopy(() -> {
+            delete(target, KeyedWrites.TOPIC);
+            Connections withoutRecords =
+                    intercept(
+                            Release.TAFFRAIL.of(source),
+                            request ->
+                                    request instanceof FetchRequestData
+                                            ? new FetchResponseData()
+                                                    .setErrorCode(Errors.REQUEST_TIMED_OUT.code())
+                                            : null);
+            whileMirroring(withoutRecords, ALL, () -> await(() -> isMirrored(KeyedWrites.TOPIC)));
+            assertThat(end(target, KeyedWrites.TOPIC)).isZero();
+
+            if (isComplete) {
+                promotion(ALL).promote(0, 2, false);
+            } else {
+                force(target.connect());
+            }
+
+            assertThat(keysApplyTo(KeyedWrites.TOPIC)).isEqualTo(isComplete);
+            assertThat(keysApplyTo(SCRATCH)).isTrue();
+        });
+    }
+
+    @Test
+    void aLaggingMirrorDoesNotChangeWhereAPromotedCopyEnded() {
+        afterTheFirstCopy(() -> {
+            append(SCRATCH);
+            promotion(only(SCRATCH)).promote(0, 2, false);
+            long nowMs = source.clock.nowMs();
+            var late = new BatchWriter(Compression.NONE, Integer.MAX_VALUE);
+            late.append(
+                    nowMs,
+                    MirrorStatus.key(partition(target, SCRATCH).topicId()),
+                    new MirrorStatus(
+                                    nowMs, List.of(new MirrorStatus.Partition(2, 1, 0, 0, 0, null)))
+                            .encode(),
+                    List.of());
+            logs(target).append(partition(target, MirrorStatus.TOPIC), late.build());
+            keyed.write();
+
+            assertThat(promotion(ALL).promote(0, 2, false)).hasSize(2);
+
+            assertThat(traffic.copiedKeys()).containsExactly(1L, 2L);
+            assertThat(TopicStatus.read(target.connect(), only(SCRATCH), newRun()))
+                    .flatExtracting(TopicStatus::partitions)
+                    .extracting(TopicStatus.Partition::copiedEndOffset)
+                    .containsExactly(2L);
+        });
+    }
+
+    @Test
+    void aRepeatedPromotionThatFailsNamesTheTopicsThatArePromoted() {
+        afterTheFirstCopy(() -> {
+            promotion(ALL).promote(0, 2, false);
+            create("late");
+
+            assertThatThrownBy(() -> promotion(ALL).promote(0, 2, false))
+                    .hasMessageStartingWith(
+                            "An earlier command promoted _schemas, keyed, scratch. Nothing more was promoted, because")
+                    .hasMessageContaining("not mirrored: late.");
         });
     }
 
@@ -197,8 +301,7 @@ class PromotionTest {
             requireRejection(ALL, "These topics of the source are not mirrored: late.");
 
             assertThat(promotion(ALL).finishAndForce(0, 2, true)).hasSize(3);
-            var without = new MirrorOptions(List.of(), List.of("late"), List.of(), false);
-            assertThat(promotion(without).promote(0, 2, false)).hasSize(3);
+            assertThat(promotion(without("late")).promote(0, 2, false)).hasSize(3);
         });
     }
 
@@ -233,7 +336,7 @@ class PromotionTest {
     @ValueSource(booleans = {false, true})
     void aPromotedTopicStaysDeletedUntilAMirrorStartsWithItsName(boolean isForced) {
         afterTheFirstCopy(() -> {
-            String note = "Topic scratch is not copied, because it was promoted and then deleted";
+            String note = "Topic scratch is not copied: it was promoted and then deleted";
             whileMirroring(
                     ALL,
                     () -> {
@@ -249,9 +352,10 @@ class PromotionTest {
             notes.clear();
             whileMirroring(ALL, () -> awaitNote(note));
             assertThat(target.image().topic(SCRATCH)).isNull();
+            assertThat(recordProblems()).singleElement().asString().startsWith(note);
+            whileMirroring(without(SCRATCH), () -> await(() -> recordProblems().isEmpty()));
             requireRejection(ALL, "These topics of the source are not mirrored: scratch");
-            var without = new MirrorOptions(List.of(), List.of(SCRATCH), List.of(), false);
-            assertThat(promotion(without).promote(0, 2, true)).hasSize(2);
+            assertThat(promotion(without(SCRATCH)).promote(0, 2, true)).hasSize(2);
 
             whileMirroring(only(SCRATCH), () -> await(() -> isMirrored(SCRATCH)));
         });
@@ -273,14 +377,11 @@ class PromotionTest {
     }
 
     private void whileMirroring(MirrorOptions options, Runnable action) {
-        var mirror =
-                new Mirror(
-                        Release.TAFFRAIL.of(source),
-                        watchedTarget(),
-                        options,
-                        2,
-                        newRun(),
-                        notes::add);
+        whileMirroring(Release.TAFFRAIL.of(source), options, action);
+    }
+
+    private void whileMirroring(Connections from, MirrorOptions options, Runnable action) {
+        var mirror = new Mirror(from, watchedTarget(), options, 2, newRun(), notes::add);
         var hasEnded = new AtomicBoolean();
         source.start(() -> {
             mirror.run();
@@ -294,7 +395,7 @@ class PromotionTest {
     private void requireRejection(MirrorOptions options, String problem) {
         for (boolean isDryRun : List.of(true, false)) {
             assertThatThrownBy(() -> promotion(options).promote(0, 2, isDryRun))
-                    .hasMessageContaining("Nothing was promoted")
+                    .hasMessageFindingMatch("Nothing (more )?was promoted")
                     .hasMessageContaining(problem);
         }
         assertThat(isMirrored(SCHEMAS)).isTrue();
@@ -322,6 +423,23 @@ class PromotionTest {
 
     private static MirrorOptions only(String... topics) {
         return new MirrorOptions(List.of(topics), List.of(), List.of(), false);
+    }
+
+    private static MirrorOptions without(String topic) {
+        return new MirrorOptions(List.of(), List.of(topic), List.of(), false);
+    }
+
+    /**
+     * Whether a gateway of the target computes the same keys for the topic as one of the source.
+     */
+    private boolean keysApplyTo(String topic) {
+        MetadataImage image = router(target).image();
+        return BackupConfigs.idempotencyScope(image, image.topic(topic))
+                .equals(partition(source, topic).topicId().toString());
+    }
+
+    private List<String> recordProblems() {
+        return Overview.read(target.connect(), ALL, newRun()).kinds().getFirst().problems();
     }
 
     private boolean isMirrored(String topic) {
