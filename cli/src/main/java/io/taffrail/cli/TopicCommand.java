@@ -177,6 +177,9 @@ final class TopicCommand {
 
     private static void requireDeletable(Admin admin, Collection<TopicDescription> topics) {
         topics.forEach(topic -> Permissions.require(topic, AclOperation.DELETE));
+        topics.forEach(topic ->
+                ProtectedTopics.requireUnprotected(
+                        topic.name(), AdminView.topicSettings(admin, topic.name())));
         if ("false".equals(AdminView.brokerSettings(admin).get("delete.topic.enable"))) {
             throw new CommandFailure(
                     "Topic deletion is disabled. Set delete.topic.enable=true on the cluster.");

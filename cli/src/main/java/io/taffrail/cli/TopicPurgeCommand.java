@@ -111,12 +111,10 @@ final class TopicPurgeCommand implements Callable<Integer> {
         if (planned.isDryRun()) {
             Permissions.require(described, AclOperation.DELETE);
         }
+        Map<String, String> settings = AdminView.topicSettings(admin, topic);
+        ProtectedTopics.requireUnprotected(topic, settings);
         List<String> policy =
-                List.of(
-                        AdminView.topicSettings(admin, topic)
-                                .getOrDefault("cleanup.policy", "")
-                                .strip()
-                                .split("\\s*,\\s*", -1));
+                List.of(settings.getOrDefault("cleanup.policy", "").strip().split("\\s*,\\s*", -1));
         mayBeFewer = policy.contains("compact");
         PurgePlan.rejection(topic, policy)
                 .ifPresent(rejection -> {

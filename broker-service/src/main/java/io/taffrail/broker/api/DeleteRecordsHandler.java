@@ -1,5 +1,6 @@
 package io.taffrail.broker.api;
 
+import io.taffrail.kernel.config.DeletionProtection;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.RecordsDeleted;
@@ -101,7 +102,8 @@ final class DeleteRecordsHandler implements ApiHandler {
             return CompletableFuture.completedFuture(null);
         }
         // The mirror, which is a super user, makes the log start offset follow the source's.
-        if (MirrorConfigs.isMirrored(images.get(), topic) && !exchange.access().isUnlimited()) {
+        if ((MirrorConfigs.isMirrored(images.get(), topic) && !exchange.access().isUnlimited())
+                || DeletionProtection.rejection(images.get(), topic) != null) {
             result.setErrorCode(ErrorTable.code(ErrorCode.POLICY_VIOLATION));
             return CompletableFuture.completedFuture(null);
         }

@@ -28,6 +28,7 @@ class LogConfigsTest {
                     "mirror.source",
                     "remote.log.delete.on.disable",
                     "remote.log.never.compacted",
+                    "deletion.protection.enable",
                     "restore.backup",
                     "restore.topic.id",
                     "unclean.leader.election.enable",

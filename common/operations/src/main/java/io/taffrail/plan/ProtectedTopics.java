@@ -1,8 +1,12 @@
 package io.taffrail.plan;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/** The topics that hold a cluster's own state. The cluster rejects deleting or purging them. */
+/**
+ * The topics that the cluster does not delete or purge: its own state, and those with a setting.
+ */
 public final class ProtectedTopics {
 
     /** The registry's topic. A cluster without it has no schemas. */
@@ -17,7 +21,24 @@ public final class ProtectedTopics {
                     "__mirror_status",
                     SCHEMAS);
 
+    private static final String PROTECTION = "deletion.protection.enable";
+
     private ProtectedTopics() {}
+
+    /**
+     * @throws PlanException if the topic's settings protect it against deletion
+     */
+    public static void requireUnprotected(String topic, Map<String, String> settings) {
+        Predicate<String> isSet =
+                name -> Boolean.parseBoolean(settings.getOrDefault(name, "").strip());
+        if (isSet.test(PROTECTION)
+                && !isSet.test(MirroredChanges.IN_PROGRESS)
+                && !isSet.test("restore.in.progress")) {
+            throw PlanException.invalid(
+                    "Topic %s is protected against deletion. First run `taffrail topic alter %s -c %s=false`.",
+                    topic, topic, PROTECTION);
+        }
+    }
 
     /**
      * @throws PlanException if the topic is one of them

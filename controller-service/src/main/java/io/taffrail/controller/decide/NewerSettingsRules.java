@@ -1,5 +1,6 @@
 package io.taffrail.controller.decide;
 
+import io.taffrail.kernel.config.DeletionProtection;
 import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
@@ -34,6 +35,8 @@ final class NewerSettingsRules {
                     RulesLevels.KAFKA_4_4_SETTINGS,
                     "log.remote.copy.lag.bytes",
                     RulesLevels.KAFKA_4_4_SETTINGS,
+                    DeletionProtection.ENABLE,
+                    RulesLevels.DELETION_PROTECTION,
                     TierConfigs.NEVER_COMPACTED,
                     RulesLevels.TIER_RULES,
                     TierConfigs.COPY_BYTES_PER_SECOND,

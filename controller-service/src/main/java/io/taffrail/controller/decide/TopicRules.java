@@ -1,5 +1,6 @@
 package io.taffrail.controller.decide;
 
+import io.taffrail.kernel.config.DeletionProtection;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.CreatedTopic;
@@ -84,6 +85,10 @@ final class TopicRules {
                     ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "topic %s stores coordinator state and cannot be deleted: delete the groups instead",
                     topic.name());
+        }
+        Rejection protection = DeletionProtection.rejection(image, topic.name());
+        if (protection != null) {
+            return reject(protection.reason(), "%s", protection.message());
         }
         return new Decision<>(List.of(new TopicDeleted(topic.id(), topic.name())), new Accepted());
     }

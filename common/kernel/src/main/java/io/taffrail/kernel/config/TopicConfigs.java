@@ -127,6 +127,7 @@ public final class TopicConfigs {
         TierConfigs.addToTopic(catalogue);
         SchemaConfigs.addTo(catalogue);
         ShareConfigs.addToTopic(catalogue);
+        DeletionProtection.addToTopic(catalogue);
         BackupConfigs.addToTopic(catalogue);
         MirrorConfigs.addToTopic(catalogue);
         return catalogue.build();

@@ -115,6 +115,12 @@ public record RulesLevels(short min, short max) {
     /** From this level on, the journal can have the only copy of a record, also after a kill. */
     public static final short WRITE_BEHIND = 9;
 
+    /** From this level on, topics can have inbound endpoints. */
+    public static final short INBOUND = 9;
+
+    /** From this level on, brokers and controllers enforce a topic's deletion protection. */
+    public static final short DELETION_PROTECTION = 9;
+
     /**
      * From this level on, only a promotion ends a mirror, which also copies credentials, queues and
      * idempotency keys, and reports each.

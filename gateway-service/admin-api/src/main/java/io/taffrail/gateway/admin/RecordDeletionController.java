@@ -1,5 +1,6 @@
 package io.taffrail.gateway.admin;
 
+import io.taffrail.kernel.config.DeletionProtection;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -123,6 +124,9 @@ public final class RecordDeletionController {
                                             + " cannot be deleted. Lower its retention.ms instead."));
         }
         cluster.requireNotMirrored(name);
+        if (DeletionProtection.rejection(cluster.image(), name) instanceof Rejection why) {
+            throw Cluster.rejected(why.reason(), why.message());
+        }
         PurgePlan.rejection(name, cluster.configs().topicList(name, TopicConfigs.CLEANUP_POLICY))
                 .ifPresent(rejection -> {
                     throw Cluster.rejected(ErrorCode.POLICY_VIOLATION, rejection);
