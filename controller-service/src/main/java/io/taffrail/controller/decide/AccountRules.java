@@ -1,5 +1,6 @@
 package io.taffrail.controller.decide;
 
+import io.taffrail.kernel.access.AccessChange.ChangeInbound;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.Rejected;
@@ -68,6 +69,7 @@ final class AccountRules {
                                     ? List.of(new TokenSecretChanged(secret))
                                     : List.of());
             case ChangeWebhook c -> WebhookRules.change(access, c);
+            case ChangeInbound c -> InboundRules.change(access, c);
             case Audit audit -> accept(List.of(new Audited(audit)));
         };
     }

@@ -152,6 +152,11 @@ public final class FeatureRules {
         if (command.level() < RulesLevels.DEAD_LETTER_CREATORS) {
             events.addAll(QueueRules.withoutCreators(image));
         }
+        if (command.level() < RulesLevels.INBOUND && !image.access().inbound().isEmpty()) {
+            return reject(
+                    "inbound endpoints are not supported below %s %d: delete them first",
+                    RULES, RulesLevels.INBOUND);
+        }
         if (command.level() < RulesLevels.QUEUES && !image.access().webhooks().isEmpty()) {
             return reject(
                     "webhooks are not supported below %s %d: delete them first",
@@ -205,6 +210,9 @@ public final class FeatureRules {
         short ofSettings = NewerSettingsRules.levelNeeded(command);
         if (ofSettings > 0) {
             return ofSettings;
+        }
+        if (InboundRules.applyTo(command)) {
+            return RulesLevels.INBOUND;
         }
         if (BackupRules.setsAny(command, MirrorConfigs.NAMES)) {
             return RulesLevels.MIRRORS;

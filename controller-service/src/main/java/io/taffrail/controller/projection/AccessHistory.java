@@ -1,5 +1,7 @@
 package io.taffrail.controller.projection;
 
+import io.taffrail.kernel.access.InboundEndpoint;
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.controller.projection.MetadataHistory.Description;
 import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.Account;
@@ -55,6 +57,8 @@ final class AccessHistory {
             case TokenSecretChanged _ -> null;
             case WebhookChanged e ->
                     webhook(e.id(), image.access().webhooks().get(e.id()), e.webhook());
+            case InboundChanged e ->
+                    inbound(e.id(), image.access().inbound().get(e.id()), e.endpoint());
             case Audited(Audit audit) ->
                     new Description(
                             audit.kind(),
@@ -107,6 +111,33 @@ final class AccessHistory {
                                 webhook.creator().principal().toString(),
                                 "concurrency",
                                 webhook.concurrency()));
+    }
+
+    private static Description inbound(
+            InboundEndpoint.Id id,
+            @Nullable InboundEndpoint before,
+            @Nullable InboundEndpoint after) {
+        String kind;
+        if (before == null || after == null) {
+            kind = after == null ? "INBOUND_ENDPOINT_DELETED" : "INBOUND_ENDPOINT_CREATED";
+        } else {
+            kind =
+                    before.secrets().equals(after.secrets())
+                            ? "INBOUND_ENDPOINT_CHANGED"
+                            : "INBOUND_SECRET_ROTATED";
+        }
+        return new Description(
+                kind, "TOPIC", id.topic(), id.topic(), null, null, facts(before), facts(after));
+    }
+
+    private static @Nullable Map<String, ?> facts(@Nullable InboundEndpoint endpoint) {
+        if (endpoint == null) {
+            return null;
+        }
+        var facts = new TreeMap<>(endpoint.settings());
+        facts.put("name", endpoint.id().name());
+        facts.put("creator", endpoint.creator().caller().principal().toString());
+        return facts;
     }
 
     private static Description user(

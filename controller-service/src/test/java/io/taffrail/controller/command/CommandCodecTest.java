@@ -33,6 +33,7 @@ import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.AccessChange.ChangeInbound;
 import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
 import io.taffrail.kernel.access.AccessChange.CreateKey;
 import io.taffrail.kernel.access.AccessChange.CreateTokenSecret;
@@ -43,6 +44,7 @@ import io.taffrail.kernel.access.AccessChange.SignOut;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;
@@ -208,6 +210,11 @@ class CommandCodecTest {
                     new ChangeAccess(new SetMembership("payments", "alice", true)),
                     new ChangeAccess(new SignOut("alice", "s", 9)),
                     new ChangeAccess(new CreateTokenSecret("c2VjcmV0")),
+                    new ChangeAccess(
+                            new ChangeInbound(
+                                    new InboundEndpoint.Id("pushes", "github"),
+                                    null,
+                                    new UUID(1, 2))),
                     new ChangeAccess(
                             new ChangeWebhook(
                                     new Webhook.Id("orders", "billing"), null, new UUID(1, 2))),

@@ -64,9 +64,10 @@ public final class Secrets {
                 && (hasSecretSetting
                         || !access.users().isEmpty()
                         || !access.apiKeys().isEmpty()
-                        || !access.webhooks().isEmpty())) {
+                        || !access.webhooks().isEmpty()
+                        || !access.inbound().isEmpty())) {
             throw new CopyException(
-                    "The cluster has passwords, API keys or webhooks, which a backup encrypts. Create a key with `openssl rand -base64 32`, keep it outside the target, and specify it %s.",
+                    "The cluster has passwords, API keys, webhooks or inbound endpoints, which a backup encrypts. Create a key with `openssl rand -base64 32`, keep it outside the target, and specify it %s.",
                     REMEDY);
         }
     }

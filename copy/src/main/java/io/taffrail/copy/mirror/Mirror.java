@@ -110,11 +110,16 @@ public final class Mirror {
                     () -> copyPositions(positions, copier.copies()));
             var sourceQueues = new SourceQueues(clusters, options);
             var queues = new QueueCopy(clusters, options, copier.copies());
+            var inbound = new InboundCopy(clusters, options, copier.statusLog());
             repeat(
                     copier,
                     Kind.QUEUES,
                     QUEUES_MS,
-                    () -> copyQueues(sourceQueues, queues, copier.copies()));
+                    () -> {
+                        List<String> problems =
+                                inbound.copy(topicsOf(copier.copies().views()), false);
+                        return copyQueues(sourceQueues, queues, copier.copies()).with(problems);
+                    });
             var keys = new KeyCopy(clusters, copier.statusLog());
             repeat(copier, Kind.IDEMPOTENCY_KEYS, QUEUES_MS, () -> copyKeys(keys, copier));
             if (options.withAcls()) {

@@ -211,6 +211,7 @@ public final class Promotion {
     /** What keeps access control or webhooks from being copied. It changes nothing. */
     private Set<String> obstacles(StatusLog log, Set<String> topics) {
         Set<String> problems = new LinkedHashSet<>(copyAccess(log, true));
+        problems.addAll(copyInbound(log, topics, true));
         if (options.withUsers()) {
             problems.addAll(
                     clusters.source().retry("read the webhooks", () -> webhookObstacles(topics)));
@@ -527,6 +528,14 @@ public final class Promotion {
                     return true;
                 });
         requireCopied(copyAccess(copier.statusLog(), false));
+        requireCopied(copyInbound(copier.statusLog(), source.queues().topics(), false));
+    }
+
+    /** Returns the problems. */
+    private List<String> copyInbound(StatusLog log, Set<String> topics, boolean isDryRun) {
+        var inbound = new InboundCopy(clusters, options, log);
+        return clusters.router()
+                .retry("copy the inbound endpoints", () -> inbound.copy(topics, isDryRun));
     }
 
     /** Returns the problems. */

@@ -2,6 +2,7 @@ package io.taffrail.copy.mirror;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What one round has achieved for one kind of state.
@@ -18,6 +19,13 @@ record Round(long copiedUpToMs, List<String> problems, List<String> delays) {
 
     Round(long copiedUpToMs, List<String> problems) {
         this(copiedUpToMs, problems, List.of());
+    }
+
+    Round with(List<String> moreProblems) {
+        return new Round(
+                copiedUpToMs,
+                Stream.concat(problems.stream(), moreProblems.stream()).toList(),
+                delays);
     }
 
     /** For a caller that retries. */

@@ -41,6 +41,14 @@ public sealed interface AccessChange {
             implements AccessChange {}
 
     /**
+     * @param endpoint null deletes it
+     * @param replaces the current revision, or null if the endpoint must not exist yet
+     */
+    record ChangeInbound(
+            InboundEndpoint.Id id, @Nullable InboundEndpoint endpoint, @Nullable UUID replaces)
+            implements AccessChange {}
+
+    /**
      * An operation that changes no metadata but is recorded in the history.
      *
      * @param kind such as {@code RECORDS_DELETED}

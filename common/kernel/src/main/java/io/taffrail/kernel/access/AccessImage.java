@@ -26,6 +26,7 @@ public final class AccessImage {
     private final TreePMap<String, ApiKey> apiKeys;
     private final TreePMap<String, Account> accounts;
     private final TreePMap<Webhook.Id, Webhook> webhooks;
+    private final TreePMap<InboundEndpoint.Id, InboundEndpoint> inbound;
     private final @Nullable String tokenSecret;
 
     private AccessImage(
@@ -35,6 +36,7 @@ public final class AccessImage {
             TreePMap<String, ApiKey> apiKeys,
             TreePMap<String, Account> accounts,
             TreePMap<Webhook.Id, Webhook> webhooks,
+            TreePMap<InboundEndpoint.Id, InboundEndpoint> inbound,
             @Nullable String tokenSecret) {
         this.acls = acls;
         this.credentials = credentials;
@@ -42,11 +44,13 @@ public final class AccessImage {
         this.apiKeys = apiKeys;
         this.accounts = accounts;
         this.webhooks = webhooks;
+        this.inbound = inbound;
         this.tokenSecret = tokenSecret;
     }
 
     private static AccessImage empty() {
         return new AccessImage(
+                TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),
@@ -80,11 +84,13 @@ public final class AccessImage {
                 apiKeys,
                 account.equals(Account.NONE) ? accounts.minus(user) : accounts.plus(user, account),
                 webhooks,
+                inbound,
                 tokenSecret);
     }
 
     public AccessImage withTokenSecret(@Nullable String secret) {
-        return new AccessImage(acls, credentials, quotas, apiKeys, accounts, webhooks, secret);
+        return new AccessImage(
+                acls, credentials, quotas, apiKeys, accounts, webhooks, inbound, secret);
     }
 
     /** All webhooks, by topic and name. */
@@ -114,6 +120,27 @@ public final class AccessImage {
                 apiKeys,
                 accounts,
                 webhook == null ? webhooks.minus(id) : webhooks.plus(id, webhook),
+                inbound,
+                tokenSecret);
+    }
+
+    /** All inbound endpoints, by topic and name. */
+    public Map<InboundEndpoint.Id, InboundEndpoint> inbound() {
+        return inbound;
+    }
+
+    /**
+     * @param endpoint null deletes it
+     */
+    public AccessImage withInbound(InboundEndpoint.Id id, @Nullable InboundEndpoint endpoint) {
+        return new AccessImage(
+                acls,
+                credentials,
+                quotas,
+                apiKeys,
+                accounts,
+                webhooks,
+                endpoint == null ? inbound.minus(id) : inbound.plus(id, endpoint),
                 tokenSecret);
     }
 
@@ -201,7 +228,7 @@ public final class AccessImage {
 
     private AccessImage withAcls(TreePMap<ResourcePattern, PVector<Acl>> changed) {
         return new AccessImage(
-                changed, credentials, quotas, apiKeys, accounts, webhooks, tokenSecret);
+                changed, credentials, quotas, apiKeys, accounts, webhooks, inbound, tokenSecret);
     }
 
     /**
@@ -215,6 +242,7 @@ public final class AccessImage {
                 apiKeys,
                 accounts,
                 webhooks,
+                inbound,
                 tokenSecret);
     }
 
@@ -229,6 +257,7 @@ public final class AccessImage {
                 apiKeys,
                 accounts,
                 webhooks,
+                inbound,
                 tokenSecret);
     }
 
@@ -243,6 +272,7 @@ public final class AccessImage {
                 key == null ? apiKeys.minus(keyId) : apiKeys.plus(keyId, key),
                 accounts,
                 webhooks,
+                inbound,
                 tokenSecret);
     }
 

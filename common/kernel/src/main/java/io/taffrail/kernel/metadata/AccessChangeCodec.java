@@ -1,5 +1,7 @@
 package io.taffrail.kernel.metadata;
 
+import io.taffrail.kernel.access.InboundEndpoint;
+import io.taffrail.kernel.access.AccessChange.ChangeInbound;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
@@ -20,7 +22,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Encodes the access control additions of level 6. Sets and maps are written in sorted order. */
+/**
+ * Encodes access changes, and the events that share their fields. Sets and maps are written in
+ * sorted order.
+ */
 public final class AccessChangeCodec {
 
     /** Indexed by their stored codes. */
@@ -72,6 +77,14 @@ public final class AccessChangeCodec {
                     out.uuid(c.replaces());
                 }
             }
+            case ChangeInbound c -> {
+                out.u8(9);
+                InboundCodec.write(out, c.id(), c.endpoint());
+                out.bool(c.replaces() != null);
+                if (c.replaces() != null) {
+                    out.uuid(c.replaces());
+                }
+            }
             case Audit c -> {
                 out.u8(7);
                 writeAudit(out, c);
@@ -93,6 +106,11 @@ public final class AccessChangeCodec {
                 Webhook.Id id = WebhookCodec.readId(in);
                 yield new ChangeWebhook(
                         id, WebhookCodec.read(in, id), in.bool() ? in.uuid() : null);
+            }
+            case 9 -> {
+                InboundEndpoint.Id id = InboundCodec.readId(in);
+                yield new ChangeInbound(
+                        id, InboundCodec.read(in, id), in.bool() ? in.uuid() : null);
             }
             default -> throw new UnreadableMetadata("unknown access change " + tag);
         };
@@ -154,7 +172,7 @@ public final class AccessChangeCodec {
         out.list(names.stream().sorted().toList(), out::text);
     }
 
-    private static <V> void writeMap(FieldWriter out, Map<String, V> map, Consumer<V> value) {
+    static <V> void writeMap(FieldWriter out, Map<String, V> map, Consumer<V> value) {
         out.list(
                 List.copyOf(new TreeMap<>(map).entrySet()),
                 entry -> {
@@ -163,7 +181,7 @@ public final class AccessChangeCodec {
                 });
     }
 
-    private static <V> Map<String, V> readMap(FieldReader in, Supplier<V> value) {
+    static <V> Map<String, V> readMap(FieldReader in, Supplier<V> value) {
         Map<String, V> map = new TreeMap<>();
         in.list(() -> Map.entry(in.text(), value.get()))
                 .forEach(entry -> map.put(entry.getKey(), entry.getValue()));

@@ -1,5 +1,7 @@
 package io.taffrail.kernel.metadata;
 
+import io.taffrail.kernel.access.InboundEndpoint;
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
@@ -69,6 +71,10 @@ public final class AccessCodec {
                 out.u8(28);
                 WebhookCodec.write(out, e.id(), e.webhook());
             }
+            case InboundChanged e -> {
+                out.u8(29);
+                InboundCodec.write(out, e.id(), e.endpoint());
+            }
             case Audited e -> {
                 out.u8(27);
                 AccessChangeCodec.writeAudit(out, e.audit());
@@ -119,6 +125,10 @@ public final class AccessCodec {
                 Webhook.Id id = WebhookCodec.readId(in);
                 yield new WebhookChanged(id, WebhookCodec.read(in, id));
             }
+            case 29 -> {
+                InboundEndpoint.Id id = InboundCodec.readId(in);
+                yield new InboundChanged(id, InboundCodec.read(in, id));
+            }
             default ->
                     throw new UnreadableMetadata(
                             "event " + tag + " is not an access control event");
@@ -141,6 +151,7 @@ public final class AccessCodec {
         image.apiKeys().forEach((id, key) -> events.add(new ApiKeyChanged(id, key)));
         image.accounts().forEach((user, account) -> events.add(new AccountChanged(user, account)));
         image.webhooks().forEach((id, webhook) -> events.add(new WebhookChanged(id, webhook)));
+        image.inbound().forEach((id, endpoint) -> events.add(new InboundChanged(id, endpoint)));
         if (image.tokenSecret() != null) {
             events.add(new TokenSecretChanged(image.tokenSecret()));
         }

@@ -1,5 +1,6 @@
 package io.taffrail.kernel.metadata;
 
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
@@ -155,6 +156,12 @@ public sealed interface MetadataEvent {
      * @param webhook null if it was deleted
      */
     record WebhookChanged(Webhook.Id id, @Nullable Webhook webhook) implements AccessEvent {}
+
+    /**
+     * @param endpoint null if it was deleted
+     */
+    record InboundChanged(InboundEndpoint.Id id, @Nullable InboundEndpoint endpoint)
+            implements AccessEvent {}
 
     /** Changes no state; it exists only for the audit history. */
     record Audited(AccessChange.Audit audit) implements AccessEvent {}

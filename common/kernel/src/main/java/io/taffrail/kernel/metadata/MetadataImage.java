@@ -1,5 +1,6 @@
 package io.taffrail.kernel.metadata;
 
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.fault.Invariant;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
@@ -311,6 +312,7 @@ public final class MetadataImage {
             case ApiKeyChanged e -> access.with(e.id(), e.key());
             case AccountChanged e -> access.withAccount(e.user(), e.account());
             case TokenSecretChanged e -> access.withTokenSecret(e.secret());
+            case InboundChanged e -> access.withInbound(e.id(), e.endpoint());
             case WebhookChanged e -> access.withWebhook(e.id(), e.webhook());
             case Audited _ -> access;
         };

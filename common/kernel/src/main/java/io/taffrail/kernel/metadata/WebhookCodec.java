@@ -1,5 +1,6 @@
 package io.taffrail.kernel.metadata;
 
+import java.util.List;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.Webhook;
@@ -27,8 +28,16 @@ final class WebhookCodec {
         out.text(creator.host());
         out.list(creator.groups().stream().sorted().toList(), out::text);
         out.number(webhook.authorizedMs());
+        writeSecrets(out, webhook.secrets());
+    }
+
+    static List<Webhook.Secret> readSecrets(FieldReader in) {
+        return in.list(() -> new Webhook.Secret(in.text(), in.number()));
+    }
+
+    static void writeSecrets(FieldWriter out, List<Webhook.Secret> secrets) {
         out.list(
-                webhook.secrets(),
+                secrets,
                 secret -> {
                     out.text(secret.text());
                     out.number(secret.expiresMs());
@@ -54,6 +63,6 @@ final class WebhookCodec {
                         in.text(),
                         Set.copyOf(in.list(in::text))),
                 in.number(),
-                in.list(() -> new Webhook.Secret(in.text(), in.number())));
+                readSecrets(in));
     }
 }

@@ -7,6 +7,7 @@ import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;
@@ -301,6 +302,7 @@ class ImageCodecTest {
                 new MetadataEvent.AccountChanged(
                         "alice", new Account(Set.of("payments"), 4, Map.of("s", 9L))),
                 new MetadataEvent.TokenSecretChanged("c2VjcmV0"),
+                new MetadataEvent.InboundChanged(new InboundEndpoint.Id("pushes", "github"), null),
                 new MetadataEvent.WebhookChanged(new Webhook.Id("orders", "billing"), null),
                 new MetadataEvent.Audited(
                         new Audit("GROUP_DELETED", "GROUP", "billing", null, Map.of())),

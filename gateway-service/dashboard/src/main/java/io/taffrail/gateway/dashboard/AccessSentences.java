@@ -37,6 +37,10 @@ final class AccessSentences {
                     "WEBHOOK_CHANGED",
                     "WEBHOOK_SECRET_ROTATED",
                     "WEBHOOK_DELETED",
+                    "INBOUND_ENDPOINT_CREATED",
+                    "INBOUND_ENDPOINT_CHANGED",
+                    "INBOUND_SECRET_ROTATED",
+                    "INBOUND_ENDPOINT_DELETED",
                     "DRILL_STARTED",
                     "CONNECTOR_CHANGED");
 

@@ -1,0 +1,55 @@
+package io.taffrail.controller.decide;
+
+import io.taffrail.controller.command.CommandReply;
+import io.taffrail.controller.command.CommandReply.Accepted;
+import io.taffrail.controller.command.CommandReply.Rejected;
+import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.machine.Decision;
+import io.taffrail.kernel.metadata.MetadataEvent;
+import java.util.List;
+import java.util.Objects;
+import io.taffrail.kernel.access.AccessChange.ChangeInbound;
+import io.taffrail.kernel.access.InboundEndpoint;
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
+import io.taffrail.controller.command.ControllerCommand;
+import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
+import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
+
+/**
+ * Prevents concurrent changes to an inbound endpoint from overwriting each other. Gateways validate
+ * the endpoint itself.
+ */
+final class InboundRules {
+
+    private InboundRules() {}
+
+    static boolean applyTo(ControllerCommand command) {
+        return command instanceof ChangeAccess(ChangeInbound _)
+                || (command instanceof ImportMetadata imported
+                        && imported.events().stream().anyMatch(InboundChanged.class::isInstance));
+    }
+
+    static Decision<MetadataEvent, CommandReply> change(AccessImage access, ChangeInbound command) {
+        InboundEndpoint current = access.inbound().get(command.id());
+        if (Objects.equals(current, command.endpoint())) {
+            return Decision.unchanged(new Accepted());
+        }
+        if (!Objects.equals(current == null ? null : current.revision(), command.replaces())) {
+            return Decision.unchanged(
+                    Rejected.because(
+                            ErrorCode.ILLEGAL_GENERATION,
+                            "another request has just changed %s: check it, and retry",
+                            command.id()));
+        }
+        if (current == null && access.inbound().size() >= InboundEndpoint.COUNT_MAX) {
+            return Decision.unchanged(
+                    Rejected.because(
+                            ErrorCode.POLICY_VIOLATION,
+                            "the cluster has reached its limit of %d inbound endpoints: delete one first",
+                            InboundEndpoint.COUNT_MAX));
+        }
+        return new Decision<>(
+                List.of(new InboundChanged(command.id(), command.endpoint())), new Accepted());
+    }
+}
