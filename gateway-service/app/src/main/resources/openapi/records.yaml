@@ -62,7 +62,11 @@ paths:
         schema: {type: string, enum: [auto, stream, end]}
       - name: key_from
         in: query
-        description: The attribute of a CloudEvent to use as the key, such as partitionkey.
+        description: Where the key is. Use header:NAME, a JSON pointer into each value, or an attribute of a CloudEvent, such as partitionkey.
+        schema: {type: string}
+      - name: keep_headers
+        in: query
+        description: The HTTP headers to store as record headers, separated by commas.
         schema: {type: string}
       - name: keep_content_type
         in: query

@@ -21,6 +21,7 @@ import io.taffrail.cli.gateway.QuorumCommand;
 import io.taffrail.cli.gateway.StrayCommand;
 import io.taffrail.cli.gateway.TransactionCommand;
 import io.taffrail.cli.gateway.WebhookCommand;
+import io.taffrail.cli.gateway.InboundCommand;
 import io.taffrail.cli.registry.SchemaCommand;
 import io.taffrail.cli.secure.SecureCommand;
 import io.taffrail.cli.sql.ProcessMemory;
@@ -79,6 +80,7 @@ public final class Taffrail {
                     TransactionCommand.class,
                     QueueAdminCommand.class,
                     WebhookCommand.class,
+                    InboundCommand.class,
                     SchemaCommand.class,
                     ConnectorCommand.class,
                     DoctorCommand.class,

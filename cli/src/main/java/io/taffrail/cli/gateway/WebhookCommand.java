@@ -2,17 +2,12 @@ package io.taffrail.cli.gateway;
 
 import static io.taffrail.cli.command.Output.text;
 
-import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Times;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,30 +39,6 @@ public final class WebhookCommand {
                     + GatewayClient.encoded(topic)
                     + "/webhooks/"
                     + GatewayClient.encoded(name);
-        }
-    }
-
-    /** A secret is read from a file, because other users can see a command line. */
-    static final class OwnSecret {
-        @Option(
-                names = "--secret-file",
-                paramLabel = "FILE",
-                description = "A file with the signing secret (default: generate one).")
-        @Nullable Path file;
-
-        Map<String, Object> body() {
-            Map<String, Object> body = new HashMap<>();
-            if (file != null) {
-                try {
-                    body.put("secret", Files.readString(file).strip());
-                } catch (IOException e) {
-                    throw new CommandFailure(
-                            "Cannot read --secret-file "
-                                    + file
-                                    + ". Check its path and permissions.");
-                }
-            }
-            return body;
         }
     }
 
@@ -127,7 +98,7 @@ public final class WebhookCommand {
             @Mixin OwnSecret secret,
             @Mixin DryRunOptions planned)
             throws InterruptedException {
-        Map<String, Object> body = secret.body();
+        Map<String, @Nullable Object> body = secret.body();
         body.put("url", url);
         body.put("configs", settings.configs());
         if (concurrency != null) {
@@ -153,7 +124,7 @@ public final class WebhookCommand {
             @Mixin OwnSecret secret,
             @Mixin DryRunOptions planned)
             throws InterruptedException {
-        Map<String, Object> body = secret.body();
+        Map<String, @Nullable Object> body = secret.body();
         body.put("overlap_ms", Times.durationMs(overlap));
         JsonNode response =
                 target.cluster.gateway().send(planned, "POST", target.path() + "/rotate", body);

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.admin;
 
+import java.util.ArrayList;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.admin.Resources.Listing;
 import io.taffrail.gateway.admin.Resources.Topic;
@@ -198,9 +199,19 @@ public final class TopicsController {
 
     private List<Effect> ofRecords(TopicImage topic) {
         Effect deletion = Effect.ofTopicDeletion(topic.name(), cluster.use().records(topic));
-        return MirrorConfigs.isMirrored(cluster.image(), topic.name())
-                ? List.of(deletion, MirroredChanges.ofDeletion("Topic " + topic.name()))
-                : List.of(deletion);
+        List<Effect> effects = new ArrayList<>(List.of(deletion));
+        if (MirrorConfigs.isMirrored(cluster.image(), topic.name())) {
+            effects.add(MirroredChanges.ofDeletion("Topic " + topic.name()));
+        }
+        cluster.image().access().inbound().keySet().stream()
+                .filter(id -> id.topic().equals(topic.name()))
+                .forEach(id ->
+                        effects.add(
+                                Effect.note(
+                                        "The "
+                                                + id
+                                                + " rejects deliveries until the topic exists again.")));
+        return effects;
     }
 
     private static ClusterAdmin.NewTopic newTopic(Requests.NewTopic body) {

@@ -50,6 +50,7 @@ import org.springframework.web.filter.UrlHandlerFilter;
     HttpTlsConfiguration.class,
     RecordsConfiguration.class,
     WebhooksConfiguration.class,
+    InboundConfiguration.class,
     SchemasConfiguration.class,
     TransactionsConfiguration.class,
     AdministrationConfiguration.class,

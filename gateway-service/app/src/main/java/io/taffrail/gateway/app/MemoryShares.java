@@ -60,6 +60,16 @@ public record MemoryShares(long heapBytes) {
         return Math.min(heapBytes / 8, 128L << 20);
     }
 
+    /** The limit for the bodies of inbound requests whose signatures are not verified yet. */
+    public long unverifiedBytes() {
+        return heapBytes / 16;
+    }
+
+    /** The maximum number of such requests: about a sixth of all requests in progress. */
+    public int unverifiedRequests() {
+        return Math.max(16, count(heapBytes >> 21));
+    }
+
     /** The limit for records that SQL statements are reading. */
     public long scannedBytes() {
         return heapBytes / 16;

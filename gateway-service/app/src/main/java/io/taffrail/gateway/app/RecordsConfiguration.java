@@ -1,5 +1,6 @@
 package io.taffrail.gateway.app;
 
+import io.taffrail.gateway.rest.inbound.InboundAdministration;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.admin.Cluster;
@@ -315,6 +316,7 @@ class RecordsConfiguration {
             GroupServices groups,
             QueueServices queues,
             WebhookEndpoint webhooks,
+            InboundAdministration inbound,
             SocketUpgrades upgrades,
             HttpStreams streams,
             RecordsIn recordsIn,
@@ -337,6 +339,7 @@ class RecordsConfiguration {
                         recordsIn.counter()::increment,
                         meters);
         upgrades.addTo(servlet);
+        inbound.addTo(servlet);
         return new ServletRegistrationBean<>(servlet, "/topics", "/topics/*");
     }
 

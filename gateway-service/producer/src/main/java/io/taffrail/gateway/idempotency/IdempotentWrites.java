@@ -1,5 +1,6 @@
 package io.taffrail.gateway.idempotency;
 
+import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterAdmin;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
@@ -84,6 +85,12 @@ public final class IdempotentWrites {
                                         && why.reason() == IdempotencyErrors.unused().reason()
                                 ? CallResult.of(Optional.empty())
                                 : found.map(Optional::of));
+    }
+
+    /** Creates the topic of the keys if necessary, by looking up a key that no request has. */
+    public CompletableFuture<?> prepare() {
+        var none = new KeyHash(0, 1);
+        return send(new Sending(new IdempotencyKey(none, none), new byte[0]));
     }
 
     private CompletableFuture<CallResult<Written>> send(Sending sending) {

@@ -51,6 +51,11 @@ public record NewRecord(
                 key, value, headers, otherPartition, timestampMs, keyOrigin, valueOrigin);
     }
 
+    public NewRecord withHeaders(List<RecordHeader> otherHeaders) {
+        return new NewRecord(
+                key, value, otherHeaders, partition, timestampMs, keyOrigin, valueOrigin);
+    }
+
     /** A copy whose value is declared to be JSON. */
     public NewRecord withJsonValue() {
         return new NewRecord(

@@ -129,6 +129,15 @@ public final class TopicDirectory {
         return isCreationAllowed() ? create(name, caller) : metadata.topic(name);
     }
 
+    /** Returns the topic if it exists, and the caller may write to it. */
+    public CallResult<TopicImage> findWritable(String name, CallerAccess caller) {
+        Rejection rejection = writeRejection(name, caller);
+        if (rejection == null && rules(name).isMirrored()) {
+            rejection = MirrorConfigs.readOnly(name);
+        }
+        return rejection == null ? metadata.topic(name) : CallResult.failure(rejection);
+    }
+
     /** Whether {@link #findOrCreate} would try to create the topic. */
     public boolean wouldCreate(String name, CallerAccess caller) {
         return metadata.image().topic(name) == null

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.transaction;
 
+import java.util.function.UnaryOperator;
 import io.taffrail.gateway.clusterclient.Committer;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
@@ -31,6 +32,16 @@ public record AtomicWrite(
         Map<String, Committer> all = new HashMap<>(members);
         all.put(member.group(), member);
         return new AtomicWrite(records, nextOffsets, all);
+    }
+
+    /** A copy with each record converted. */
+    public AtomicWrite map(UnaryOperator<NewRecord> conversion) {
+        return new AtomicWrite(
+                records.stream()
+                        .map(each -> new TopicRecord(each.topic(), conversion.apply(each.record())))
+                        .toList(),
+                nextOffsets,
+                members);
     }
 
     Committer committer(String group) {

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.webhook;
 
+import io.taffrail.gateway.trace.TraceContext;
+import java.util.Objects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.certificate.TrustedAuthorities;
@@ -142,6 +144,13 @@ final class WebhookSender implements AutoCloseable {
                         message.id(),
                         timestampS,
                         message.body()));
+        if (TraceContext.ofRecord(message.body()) instanceof TraceContext trace) {
+            trace.headers()
+                    .forEach(each ->
+                            post.addHeader(
+                                    each.key(),
+                                    new String(Objects.requireNonNull(each.value()), UTF_8)));
+        }
         var body = new Body(message.body());
         post.setEntity(body);
         // Closing a TLS socket can block, which must not delay other timeouts.

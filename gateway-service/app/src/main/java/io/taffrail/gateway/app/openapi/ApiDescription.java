@@ -39,7 +39,15 @@ import org.springframework.core.io.ClassPathResource;
  */
 public final class ApiDescription implements OpenApiCustomizer {
     private static final List<String> FILES =
-            List.of("common", "records", "queues", "webhooks", "proxy", "registry", "controllers");
+            List.of(
+                    "common",
+                    "records",
+                    "queues",
+                    "webhooks",
+                    "inbound",
+                    "proxy",
+                    "registry",
+                    "controllers");
     private static final String JSON = "application/json";
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
     private static final Set<String> NUMERIC_VARIABLES = Set.of("partition", "offset", "id");

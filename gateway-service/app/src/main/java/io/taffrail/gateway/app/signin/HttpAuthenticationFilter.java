@@ -1,5 +1,8 @@
 package io.taffrail.gateway.app.signin;
 
+import io.taffrail.gateway.http.route.RouteTable;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.CallerPermissions;
 import io.taffrail.gateway.http.HttpCall;
@@ -49,7 +52,13 @@ public final class HttpAuthenticationFilter extends HttpFilter {
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         boolean isEnabledNow = isEnabled.getAsBoolean();
-        if (isEnabledNow && isTooEarly.test(request)) {
+        if (RouteTable.isInbound(request)) {
+            HttpCall.setCaller(
+                    request,
+                    permissions.of(
+                            Caller.anonymous(request.getRemoteAddr()), Credential.MISSING, null));
+            chain.doFilter(request, response);
+        } else if (isEnabledNow && isTooEarly.test(request)) {
             ProxyErrors.respondByPath(
                     request,
                     response,

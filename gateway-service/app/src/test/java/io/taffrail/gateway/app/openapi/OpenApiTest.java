@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.http.route.RouteTable;
+import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -47,6 +49,8 @@ class OpenApiTest {
     @BeforeAll
     static void start() throws Exception {
         gateway = MemoryGateway.start(Map.of());
+        gateway.cluster()
+                .apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SUPPORTED.max()));
         client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         document = new OpenApiDocument(send("GET", "/openapi.json", "application/json", "").body());
     }

@@ -104,12 +104,14 @@ class RoutePermissionsTest {
 
     /**
      * Routes that delete something come last. The session routes are for unauthenticated users, and
-     * the controller's routes exist only where a controller runs.
+     * the controller's routes exist only where a controller runs. Inbound deliveries have no user:
+     * see InboundAccessTest.
      */
     static Stream<Route> rows() {
         return RouteTable.all().stream()
                 .filter(row -> !row.pattern().startsWith("/controller/"))
                 .filter(row -> !row.pattern().equals("/ui/v1/session"))
+                .filter(row -> !row.pattern().startsWith(RouteTable.INBOUND))
                 .filter(row -> !row.method().equals("*"))
                 .filter(row -> !row.pattern().contains("*"))
                 .sorted(

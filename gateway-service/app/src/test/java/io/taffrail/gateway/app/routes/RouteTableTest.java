@@ -94,6 +94,7 @@ class RouteTableTest {
                         "/consumers",
                         "/consumers/*",
                         "/transactions",
+                        "/inbound/*",
                         "/subjects",
                         "/subjects/*",
                         "/schemas",

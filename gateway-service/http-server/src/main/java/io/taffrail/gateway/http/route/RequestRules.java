@@ -50,6 +50,9 @@ public final class RequestRules {
      */
     public static @Nullable RouteMatch check(
             HttpServletRequest request, HttpServletResponse response) throws IOException {
+        if (RouteTable.isInbound(request)) {
+            return null;
+        }
         boolean isWrite = WRITES.contains(request.getMethod());
         // RFC 9110, 14.5: the part would be stored as the whole.
         if (isWrite && request.getHeader("Content-Range") != null) {

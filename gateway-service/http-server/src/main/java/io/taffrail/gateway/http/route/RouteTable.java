@@ -14,6 +14,9 @@ public final class RouteTable {
     /** The container's internal error dispatch path, which serves nothing to clients. */
     public static final String ERRORS = "/error";
 
+    /** The path of the servlet for inbound endpoints. */
+    public static final String INBOUND = "/inbound";
+
     private static final String ANY = "*";
     private static final String SOCKET = "/ws";
 
@@ -104,6 +107,14 @@ public final class RouteTable {
     }
 
     /**
+     * Whether the request is for an inbound endpoint. Its headers and query are the sender's own,
+     * so they are neither credentials nor options.
+     */
+    public static boolean isInbound(HttpServletRequest request) {
+        return request.getServletPath().equals(INBOUND);
+    }
+
+    /**
      * Whether a route at the path may be public, so that the request can proceed unauthenticated. A
      * browser authenticates a WebSocket in its first frame. Uses the path as decoded by the web
      * server; the exact route is checked later.
@@ -119,6 +130,7 @@ public final class RouteTable {
                         || path.equals("/ui")
                         || path.startsWith("/ui/") && !path.startsWith("/ui/v1/");
         return isPage
+                || isInbound(request)
                 || OPEN.stream().anyMatch(open -> path.equals(open) || path.startsWith(open + "/"));
     }
 }

@@ -2,7 +2,6 @@ package io.taffrail.gateway.rest.webhook;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.http.HttpCall;
@@ -51,14 +50,8 @@ public final class WebhookEndpoint {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final int CONCURRENCY_DEFAULT = 32;
     private static final int CONCURRENCY_MAX = 256;
-    private static final long OVERLAP_MS_DEFAULT = 86_400_000;
-    private static final long OVERLAP_MS_MAX = 30 * OVERLAP_MS_DEFAULT;
 
-    /** The body of a PUT request. */
     private record TestRequest() {}
-
-    private record RotateRequest(
-            @Nullable String secret, @JsonProperty("overlap_ms") @Nullable Long overlapMs) {}
 
     private record PutRequest(
             @Nullable String url,
@@ -283,7 +276,7 @@ public final class WebhookEndpoint {
         QueueAdministration.requireNotMirrored(services.metadata().image(), id.topic(), id.group());
         List<Secret> secrets =
                 QueueEndpoint.body(
-                        bodies, call, RotateRequest.class, request -> rotated(before, request));
+                        bodies, call, SecretRotation.class, request -> rotated(before, request));
         int active = WebhookSecrets.active(before.secrets(), services.clock().nowMs()).size();
         var targets = List.of(target(id, before), change("secret_count", active, secrets.size()));
         PlanRequest.of(call.request()).confirm(() -> new Plan("rotate_webhook_secret", targets));
@@ -292,17 +285,12 @@ public final class WebhookEndpoint {
         send(call, 200, Map.of("secret", secrets.getFirst().text()));
     }
 
-    private List<Secret> rotated(Webhook webhook, RotateRequest request) {
-        long overlapMs = Objects.requireNonNullElse(request.overlapMs(), OVERLAP_MS_DEFAULT);
-        if (overlapMs < 0 || overlapMs > OVERLAP_MS_MAX) {
-            throw new IllegalArgumentException(
-                    "\"overlap_ms\" is %d: use 0 to %d".formatted(overlapMs, OVERLAP_MS_MAX));
-        }
+    private List<Secret> rotated(Webhook webhook, SecretRotation request) {
         Secret next =
                 request.secret() == null
                         ? WebhookSecrets.generate()
                         : WebhookSecrets.parse(request.secret());
-        return WebhookSecrets.rotate(webhook.secrets(), next, overlapMs, services.clock().nowMs());
+        return request.apply(webhook.secrets(), next, services.clock().nowMs());
     }
 
     private void delete(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {

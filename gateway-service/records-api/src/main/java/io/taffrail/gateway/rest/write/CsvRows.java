@@ -61,7 +61,8 @@ final class CsvRows {
             throw problem(e);
         }
         this.request = ProduceRequest.of(call);
-        if (request.key() != null && options.keyColumn() != null) {
+        if ((request.key() != null || request.keyInValue() != null)
+                && options.keyColumn() != null) {
             throw new ProblemException(
                     Problem.badRequest(
                             "The request has both a key and key_column. Omit one of them."));
@@ -202,13 +203,7 @@ final class CsvRows {
             while (ahead != null && bytes < PORTION_BYTES && records.size() < PORTION_RECORDS) {
                 byte[] key = ahead.key();
                 bytes += ahead.value().length + (key == null ? 0 : key.length);
-                records.add(
-                        new ProduceRequest(
-                                        key(key),
-                                        request.partition(),
-                                        request.timestampMs(),
-                                        request.headers())
-                                .record(ahead.value(), nowMs));
+                records.add(request.with(key(key), request.headers()).record(ahead.value(), nowMs));
                 ahead = from.next();
             }
             return records;

@@ -119,11 +119,10 @@ final class EventRequest {
         }
         byte[] key = options.key();
         String attribute = call.query("key_from");
-        if (key == null && attribute != null) {
+        if (key == null && options.keyInValue() == null && attribute != null) {
             key = event.keyFrom(attribute);
         }
-        return new ProduceRequest(key, options.partition(), options.timestampMs(), headers)
-                .record(event.value(), nowMs);
+        return options.with(key, headers).record(event.value(), nowMs);
     }
 
     private static void requireJson(HttpCall call) {

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  */
 public final class KeyedSender {
 
-    static final String REPLAYED = "Idempotency-Replayed";
+    public static final String REPLAYED = "Idempotency-Replayed";
 
     /**
      * The statuses that reject the content of a request. An unauthorized caller learns nothing
@@ -77,6 +77,11 @@ public final class KeyedSender {
                                 call.caller(),
                                 BackupConfigs.idempotencyScope(topics.image(), topic)),
                 validation);
+    }
+
+    /** A failure is left to the first write, which tries again. */
+    void prepare() {
+        var _ = writes.prepare().join();
     }
 
     /** Writes a transaction, and waits for the commit. */

@@ -205,7 +205,12 @@ final class NdjsonLines {
                                     + hint);
             return;
         }
-        records.add(request.jsonRecord(Arrays.copyOfRange(bytes, from, to), nowMs));
+        try {
+            records.add(request.jsonRecord(Arrays.copyOfRange(bytes, from, to), nowMs));
+        } catch (ProblemException withoutKey) {
+            problem =
+                    Problem.badRequest("line " + (line + 1) + ": " + withoutKey.problem().detail());
+        }
     }
 
     /**

@@ -66,10 +66,12 @@ public final class ProduceEndpoint {
         boolean asksForStream =
                 ResultTiming.requested(call, ResultTiming.AUTO) == ResultTiming.STREAM;
         boolean isEvent = EventRequest.isEvent(call);
-        if (call.query("key_from") != null && (!isEvent || CsvRows.isRequested(call))) {
+        if (call.query(KeySource.OPTION) != null
+                && KeySource.of(call) == null
+                && (!isEvent || CsvRows.isRequested(call))) {
             throw new ProblemException(
                     Problem.badRequest(
-                            "key_from names an attribute of a CloudEvent, but the request is not one: send the event's ce- headers, or omit key_from"));
+                            "key_from names an attribute of a CloudEvent, but the request is not one: use header:NAME or a JSON pointer, send the event's ce- headers, or omit key_from"));
         }
         if (ProduceRequest.isTombstone(call)
                 && (!isOneValue || CsvRows.isRequested(call) || isEvent)) {

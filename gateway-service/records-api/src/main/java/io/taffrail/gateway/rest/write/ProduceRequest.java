@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest.write;
 
+import io.taffrail.gateway.filter.HeaderNames;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -19,22 +20,42 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of a produce request: key, partition, timestamp and headers. They are given as HTTP
  * headers or query parameters.
+ *
+ * @param keyInValue finds each record's key, if the request has no key for all
  */
 public record ProduceRequest(
         byte @Nullable [] key,
         int partition,
         @Nullable Long timestampMs,
-        List<RecordHeader> headers) {
+        List<RecordHeader> headers,
+        @Nullable KeySource keyInValue) {
 
     private static final String HEADER_PREFIX = "kafka-header-";
 
     public static ProduceRequest of(HttpCall call) {
-        return new ProduceRequest(key(call), partition(call), timestamp(call), headers(call));
+        byte[] key = key(call);
+        KeySource source = KeySource.of(call);
+        if (key == null && source != null && source.source().isHeader()) {
+            key = source.keyOf(null);
+        }
+        return new ProduceRequest(
+                key, partition(call), timestamp(call), headers(call), key == null ? source : null);
+    }
+
+    /** A copy with another key, unless that is null, and other headers. */
+    ProduceRequest with(byte @Nullable [] otherKey, List<RecordHeader> otherHeaders) {
+        return otherKey == null
+                ? new ProduceRequest(key, partition, timestampMs, otherHeaders, keyInValue)
+                : new ProduceRequest(otherKey, partition, timestampMs, otherHeaders, null);
+    }
+
+    private byte @Nullable [] keyOf(byte @Nullable [] value) {
+        return keyInValue == null ? key : keyInValue.keyOf(value);
     }
 
     /** The name of an option that is set, or null. */
     @Nullable String anyOption() {
-        if (key != null) {
+        if (key != null || keyInValue != null) {
             return "key";
         }
         if (partition != NewRecord.ANY_PARTITION) {
@@ -49,13 +70,13 @@ public record ProduceRequest(
     /** Creates a record with the value and these options. */
     public NewRecord record(byte @Nullable [] value, long nowMs) {
         return new NewRecord(
-                key, value, headers, partition, timestampMs == null ? nowMs : timestampMs);
+                keyOf(value), value, headers, partition, timestampMs == null ? nowMs : timestampMs);
     }
 
     /** Creates a record with a value that the request declares to be JSON. */
     NewRecord jsonRecord(byte[] value, long nowMs) {
         return new NewRecord(
-                key,
+                keyOf(value),
                 value,
                 headers,
                 partition,
@@ -101,15 +122,21 @@ public record ProduceRequest(
         if (text == null) {
             return null;
         }
+        return inKeyFormat(
+                call,
+                header == null ? text.getBytes(StandardCharsets.UTF_8) : utf8OfHeader(header));
+    }
+
+    /** The key that the text stands for in the request's {@code key_format}. */
+    static byte[] inKeyFormat(HttpCall call, byte[] text) {
         DataFormat format = call.dataFormat("key_format");
         if (format == DataFormat.BASE64) {
             // Query decoding turns an unencoded + into a space.
-            return base64Key("the key", text.replace(' ', '+'));
+            return base64Key("the key", new String(text, StandardCharsets.UTF_8).replace(' ', '+'));
         }
-        if (format.isNumber()) {
-            return numericKey(text, format);
-        }
-        return header == null ? text.getBytes(StandardCharsets.UTF_8) : utf8OfHeader(header);
+        return format.isNumber()
+                ? numericKey(new String(text, StandardCharsets.UTF_8), format)
+                : text;
     }
 
     static byte[] base64Key(String source, String text) {
@@ -186,12 +213,29 @@ public record ProduceRequest(
                 }
             }
         }
-        String contentType = call.request().getContentType();
-        if (call.flag("keep_content_type") && contentType != null) {
-            headers = headers.isEmpty() ? new ArrayList<>() : headers;
-            headers.add(new RecordHeader("content-type", utf8OfHeader(contentType)));
+        List<String> kept = keptHeaders(call);
+        if (!kept.isEmpty()) {
+            headers = new ArrayList<>(headers);
+            RequestHeaders.keep(call, kept, headers);
         }
         return headers;
+    }
+
+    private static List<String> keptHeaders(HttpCall call) {
+        boolean keepsType = call.flag("keep_content_type");
+        if (call.query("keep_headers") == null) {
+            return keepsType ? List.of("content-type") : List.of();
+        }
+        List<String> names = new ArrayList<>(call.queryAll("keep_headers"));
+        if (keepsType) {
+            names.addFirst("content-type");
+        }
+        names.removeIf(String::isBlank);
+        try {
+            return HeaderNames.list("keep_headers", String.join(",", names));
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
     }
 
     /**

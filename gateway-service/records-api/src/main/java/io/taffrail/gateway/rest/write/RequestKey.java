@@ -40,8 +40,20 @@ public final class RequestKey {
     private final String text;
     private final MessageDigest fingerprint = IdempotencyKey.digest();
 
-    private RequestKey(String text) {
+    /** Null if the key belongs to the caller. */
+    private final @Nullable String owner;
+
+    private RequestKey(String text, @Nullable String owner) {
         this.text = text;
+        this.owner = owner;
+    }
+
+    /**
+     * The key of an inbound delivery. It has no fingerprint, because a sender can change the body
+     * of a retry, and it does not depend on the endpoint's creator, who can change too.
+     */
+    public static RequestKey ofDelivery(String endpointPath, byte[] deliveryId) {
+        return new RequestKey(new String(deliveryId, StandardCharsets.ISO_8859_1), endpointPath);
     }
 
     /** Null if the request has no key. */
@@ -53,7 +65,7 @@ public final class RequestKey {
         if (values.size() > 1) {
             throw bad("was sent " + values.size() + " times: send it once");
         }
-        var key = new RequestKey(text(values.getFirst().strip()));
+        var key = new RequestKey(text(values.getFirst().strip()), null);
         key.fingerprintRequest(call);
         return key;
     }
@@ -106,6 +118,12 @@ public final class RequestKey {
             update(fingerprint, name);
             values.forEach(value -> update(fingerprint, value));
         });
+        if (KeySource.of(call) instanceof KeySource key && key.source().isHeader()) {
+            byte[] value = key.source().read(call::header, null);
+            update(
+                    fingerprint,
+                    value == null ? "" : new String(value, StandardCharsets.ISO_8859_1));
+        }
     }
 
     /** Hashes the length too, so that different splits of the same text have different hashes. */
@@ -173,7 +191,7 @@ public final class RequestKey {
 
     private KeyHash key(CallerAccess caller, String scope, @Nullable TokenScope token) {
         MessageDigest key = IdempotencyKey.digest();
-        update(key, caller.caller().principal().toString());
+        update(key, owner != null ? owner : caller.caller().principal().toString());
         update(key, scope);
         update(key, text);
         if (token != null) {

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.rest.write;
 
+import java.util.function.UnaryOperator;
+import java.util.ArrayList;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.Problem;
@@ -30,6 +32,7 @@ public final class StreamWriter {
     private final TopicImage topic;
     private final ProduceAcks acks;
     private final ReportWindow reports;
+    private final UnaryOperator<NewRecord> tracing;
     private final IntConsumer recordsIn;
     private final Backpressure backpressure;
 
@@ -52,6 +55,7 @@ public final class StreamWriter {
             TopicImage topic,
             ProduceAcks acks,
             ReportWindow reports,
+            UnaryOperator<NewRecord> tracing,
             IntConsumer recordsIn) {
         this.topics = topics;
         this.producer = producer;
@@ -59,6 +63,7 @@ public final class StreamWriter {
         this.topic = topic;
         this.acks = acks;
         this.reports = reports;
+        this.tracing = tracing;
         this.recordsIn = recordsIn;
         this.backpressure =
                 new Backpressure(producer, sender, reports::awaitAll, () -> !reports.isBroken());
@@ -82,7 +87,8 @@ public final class StreamWriter {
         while (from < records.size() && isOpen()) {
             backpressure.awaitMemory();
             int room = reports.awaitSlots(records.size() - from);
-            List<NewRecord> part = records.subList(from, from + room);
+            List<NewRecord> part = new ArrayList<>(records.subList(from, from + room));
+            part.replaceAll(tracing);
             producer.send(sender, topic, part, acks, bytesMax, reports, reports.expect(part));
             from += room;
             backpressure.awaitQuota();

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest.write;
 
+import io.taffrail.gateway.trace.TraceContext;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.access.CallerAccess;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the records of every HTTP and WebSocket format. A format only parses its request and
- * renders the results; memory, idempotency keys and counting are handled here.
+ * renders the results; memory, idempotency keys, traces and counting are handled here.
  */
 public final class WritePipeline {
 
@@ -137,14 +138,16 @@ public final class WritePipeline {
      * @return null if the result was not awaited
      * @throws ProblemException if the record is invalid or rejected
      */
-    @Nullable RecordPosition writeOne(
+    public @Nullable RecordPosition writeOne(
             HttpCall call,
             @Nullable RequestKey key,
             WriteTarget target,
-            Supplier<NewRecord> parser,
+            Supplier<NewRecord> given,
             ProduceAcks acks,
             boolean isAwaited)
             throws InterruptedException {
+        TraceContext trace = RequestHeaders.trace(call);
+        Supplier<NewRecord> parser = trace == null ? given : () -> trace.addTo(given.get());
         if (target.isNew()) {
             // Throws for an invalid record, which must not create the topic.
             orProblem(orProblem(form(target)).encode(parser.get()));
@@ -169,7 +172,7 @@ public final class WritePipeline {
      * twice, which costs less than holding all of its records.
      *
      * @param key the idempotency key, with the body in its fingerprint, or null
-     * @param body each call returns the records from the start
+     * @param given each call returns the records from the start
      * @param isAwaited false to return without outcomes, unless a record is already rejected or the
      *     body is long
      * @throws ProblemException if nothing was written
@@ -178,10 +181,13 @@ public final class WritePipeline {
             HttpCall call,
             @Nullable RequestKey key,
             WriteTarget topic,
-            Supplier<RecordSource> body,
+            Supplier<RecordSource> given,
             ProduceAcks acks,
             boolean isAwaited)
             throws InterruptedException {
+        TraceContext trace = RequestHeaders.trace(call);
+        Supplier<RecordSource> body =
+                trace == null ? given : () -> given.get().map(2, trace::addTo);
         var outcomes = new Outcomes(memory);
         boolean isDone = false;
         try {
@@ -235,6 +241,7 @@ public final class WritePipeline {
                                             topic,
                                             acks,
                                             reports,
+                                            RequestHeaders.tracing(call),
                                             recordsIn);
                             parser.read(body, record, out);
                         }
@@ -247,8 +254,9 @@ public final class WritePipeline {
      *
      * @param key the idempotency key, with the body in its fingerprint, or null
      */
-    RecordPositions transact(HttpCall call, @Nullable RequestKey key, AtomicWrite requested) {
+    RecordPositions transact(HttpCall call, @Nullable RequestKey key, AtomicWrite given) {
         CallerAccess caller = call.caller();
+        AtomicWrite requested = given.map(RequestHeaders.tracing(call));
         try (var expanded = expandedRecords()) {
             if (key != null) {
                 return keyed.send(
@@ -260,6 +268,11 @@ public final class WritePipeline {
             recordsIn.accept(positions.count());
             return positions;
         }
+    }
+
+    /** Creates the topic of the idempotency keys, so that the first write need not wait for it. */
+    public void prepareKeys() {
+        keyed.prepare();
     }
 
     /** To be closed when the atomic write has ended. */

@@ -1,0 +1,88 @@
+package io.taffrail.gateway.filter;
+
+import io.taffrail.gateway.json.JsonScanner;
+import io.taffrail.gateway.json.JsonText;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a request has a value, such as its key: {@code header:NAME}, or a JSON pointer into the
+ * body. Immutable.
+ */
+public final class FieldSource {
+
+    private static final String HEADER = "header:";
+
+    private final String text;
+    private final JsonPointer.@Nullable Finder finder;
+
+    private FieldSource(String text, JsonPointer.@Nullable Finder finder) {
+        this.text = text;
+        this.finder = finder;
+    }
+
+    /** Whether the text is meant as a source, although it may be invalid. */
+    public static boolean isMeant(String text) {
+        return text.startsWith(HEADER) || text.startsWith("/");
+    }
+
+    /**
+     * @param option names the text in an error message
+     * @throws IllegalArgumentException if the text is invalid
+     */
+    public static FieldSource parse(String option, String text) {
+        if (text.startsWith(HEADER)) {
+            var _ = HeaderNames.storable(option, text.substring(HEADER.length()));
+            return new FieldSource(text, null);
+        }
+        JsonPointer pointer = JsonPointer.parse(text);
+        if (pointer == null) {
+            throw new IllegalArgumentException(
+                    "%s is '%s': use header:NAME, or a JSON pointer such as /customer/id"
+                            .formatted(option, text));
+        }
+        return new FieldSource(text, pointer.finder());
+    }
+
+    public boolean isHeader() {
+        return finder == null;
+    }
+
+    /** The bytes if they are JSON, or else null. */
+    public static byte @Nullable [] json(byte @Nullable [] bytes) {
+        return bytes != null && JsonScanner.isJson(bytes, 0, bytes.length) ? bytes : null;
+    }
+
+    /**
+     * The header's bytes, the content of a JSON string, or the text of a number or Boolean. Null if
+     * there is no such value.
+     *
+     * @param headers returns a header by its name, decoded as Latin-1
+     * @param json valid JSON, or null
+     */
+    public byte @Nullable [] read(
+            Function<String, @Nullable String> headers, byte @Nullable [] json) {
+        if (finder == null) {
+            String value = headers.apply(text.substring(HEADER.length()));
+            return value == null ? null : value.getBytes(StandardCharsets.ISO_8859_1);
+        }
+        if (json == null) {
+            return null;
+        }
+        int start = finder.find(json, 0, json.length);
+        if (start == JsonPointer.NOT_FOUND || "{[n".indexOf(json[start]) >= 0) {
+            return null;
+        }
+        int end = JsonScanner.endOfValue(json, start, json.length);
+        return json[start] == '"'
+                ? JsonText.contentOf(json, start, end)
+                : Arrays.copyOfRange(json, start, end);
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}

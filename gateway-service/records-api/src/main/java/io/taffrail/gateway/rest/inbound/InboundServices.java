@@ -1,0 +1,71 @@
+package io.taffrail.gateway.rest.inbound;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.access.CallerPermissions;
+import io.taffrail.gateway.access.Credential;
+import io.taffrail.gateway.clusterclient.Accounts;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.inbound.InboundResult;
+import io.taffrail.gateway.rest.write.WritePipeline;
+import io.taffrail.gateway.webhook.WebhookSecrets;
+import io.taffrail.kernel.access.Creator.Unauthenticated;
+import io.taffrail.kernel.access.InboundEndpoint;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Clock;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The services that a gateway's inbound endpoints share.
+ *
+ * @param onResult called after each request, on its thread
+ */
+public record InboundServices(
+        int nodeId,
+        ClusterMetadata metadata,
+        Accounts accounts,
+        WritePipeline pipeline,
+        CallerPermissions permissions,
+        Supplier<Unauthenticated> unauthenticated,
+        Clock clock,
+        Consumer<InboundResult.Outcome> onResult) {
+
+    /** The permissions with which the endpoint writes. */
+    CallerAccess creator(InboundEndpoint endpoint) {
+        return permissions.of(
+                endpoint.creator().runsAs(unauthenticated.get()), Credential.LASTING, null);
+    }
+
+    /** Why the endpoint cannot store a verified request now, with the remedy; or null. */
+    @Nullable String obstacle(InboundEndpoint endpoint, CallerAccess creator) {
+        MetadataImage image = metadata.image();
+        String topic = endpoint.id().topic();
+        String invalid = endpoint.creator().rejection(unauthenticated.get(), image.access());
+        if (invalid != null) {
+            return invalid
+                    + ": run `taffrail inbound set %s %s` as another user"
+                            .formatted(topic, endpoint.id().name());
+        }
+        Rejection denied = creator.rejection(Operation.WRITE, ResourceKind.TOPIC, topic);
+        if (denied != null) {
+            return denied.message();
+        }
+        if (image.topic(topic) == null) {
+            return "topic %s does not exist: create it, or delete the endpoint".formatted(topic);
+        }
+        return MirrorConfigs.writeRejection(image, topic) instanceof Rejection why
+                ? why.message()
+                : null;
+    }
+
+    List<Webhook.Secret> activeSecrets(InboundEndpoint endpoint) {
+        return WebhookSecrets.active(endpoint.secrets(), clock.nowMs());
+    }
+}
