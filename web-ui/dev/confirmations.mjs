@@ -87,6 +87,13 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
   const asItIs = () => undefined;
   const queue = (name) => `/topics/${name}/queues/${name}`;
   const webhook = (name) => `/topics/${name}/webhooks/${name}`;
+  const inbound = (name) => `/topics/${name}/inbound/${name}`;
+  const ofInbound = {
+    create: (name) => createTopic(name).then(() => api("PUT", inbound(name), { sender: "url" })),
+    path: (name) => `/inbound?topic=${name}&name=${name}`,
+    state: (name) => read(inbound(name), (each) => [each.secret_count, each.rate_max]),
+    change: (name) => api("PUT", inbound(name), { sender: "url", rate_max: 5 }),
+  };
   const endpoint = (path) => `http://127.0.0.1:${connectPort}/${path}`;
   const fill = async (fields) => {
     for (const [label, text] of Object.entries(fields)) await dialog.getByLabel(new RegExp(`^${label}`)).fill(text);
@@ -353,6 +360,14 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       state: (name) => read(webhook(name), (each) => each.url),
       change: (name) => api("PUT", webhook(name), { url: endpoint("other") }),
     },
+    "Create endpoint": {
+      ...ofInbound,
+      create: createTopic,
+      path: () => "/inbound",
+      open: (name) => press("Create endpoint").then(() => fill({ Topic: name, Name: name })),
+    },
+    "Change secret": { ...ofInbound, open: () => press("Change secret") },
+    "Delete endpoint": { ...ofInbound, open: () => press("Delete endpoint") },
     "Pause queue": {
       ...ofQueue,
       open: () => press("Pause"),

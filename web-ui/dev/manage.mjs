@@ -1,5 +1,5 @@
-// Uses only the dashboard to create, copy, change, empty, export and import topics, to import CSV, to create a queue and
-// a webhook, and to change a broker setting: `node dev/manage.mjs --url http://localhost:8080`. The cluster must have no
+// Uses only the dashboard to create, copy, change, empty, export and import topics, to import CSV, to create a queue, a
+// webhook and an inbound endpoint, and to change a broker setting: `node dev/manage.mjs --url http://localhost:8080`. The cluster must have no
 // topics, and allow webhooks to http://127.0.0.1:*. Exits with status 1 and a screenshot if a step fails, or if axe
 // finds a violation.
 import { createHmac } from "node:crypto";
@@ -246,6 +246,34 @@ const STEPS = {
     await page.getByRole("row", { name: /^billing orders/ }).waitFor();
     check(!(await page.content()).includes(secret), "the secret is still on the page");
     endpoint.closeAllConnections();
+  },
+  "an inbound endpoint is created, and shows why a delivery failed": async () => {
+    await page.goto(`${url}/ui/inbound`);
+    await button("Create endpoint").click();
+    await dialog()
+      .getByLabel(/^Topic/)
+      .fill("orders");
+    await dialog().getByLabel(/^Name/).fill("pushes");
+    await isAccessible("the dialog that creates an inbound endpoint");
+    await dialog().getByRole("button", { name: "Create endpoint" }).click();
+    const shown = page.getByRole("dialog", { name: "Sender settings of pushes" });
+    const target = await shown.getByLabel("URL", { exact: true }).innerText();
+    const secret = await shown.getByLabel("Secret", { exact: true }).innerText();
+    await button("Close").click();
+    const deliver = (key) =>
+      fetch(target, {
+        method: "POST",
+        body: "{}",
+        headers: {
+          "X-Hub-Signature-256": `sha256=${createHmac("sha256", key).update("{}").digest("hex")}`,
+          "X-GitHub-Event": "<b>push</b>",
+        },
+      });
+    await Promise.all([deliver(secret), deliver("wrong")]);
+    await page.getByRole("row", { name: /200 stored <b>push<\/b>/ }).waitFor();
+    await page.getByRole("row", { name: /401 unauthorized.*does not match/ }).waitFor();
+    await isAccessible("an inbound endpoint");
+    check(!(await page.content()).includes(secret), "the secret is still on the page");
   },
   "a setting of all brokers is changed, and reset": async () => {
     await page.getByRole("navigation", { name: "Pages" }).getByRole("link", { name: "Settings" }).click();

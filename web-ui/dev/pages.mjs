@@ -118,6 +118,7 @@ export const PAGES = {
     path: "/transactions",
     act: (page) => page.getByRole("button", { name: "Abort" }).first().click(),
   },
+  inbound: { path: "/inbound?topic=orders&name=stripe" },
   webhooks: {
     path: "/webhooks?topic=orders&name=shipping",
     act: (page) => page.getByRole("button", { name: "Send test" }).click(),

@@ -16,6 +16,7 @@ import { registry, suggestion } from "./mock/schemas.mjs";
 import { search } from "./mock/search.mjs";
 import { sqlAnswer } from "./mock/sql.mjs";
 import * as views from "./mock/views.mjs";
+import { inbound } from "./mock/inbound.mjs";
 import { webhooks } from "./mock/webhooks.mjs";
 import { changed, topicNames } from "./mock/world.mjs";
 
@@ -118,6 +119,8 @@ const server = createServer(async (request, response) => {
   if (url.pathname.startsWith("/ui"))
     return vite ? vite.middlewares(request, response) : serveFile(url.pathname, response);
   if (url.pathname === "/") return void response.writeHead(302, { Location: "/ui/" }).end();
+  if (/^\/topics\/[^/]+\/inbound/.test(url.pathname))
+    return reply(response, 200, inbound(url.pathname.split("/").slice(4)));
   if (/^\/topics\/[^/]+\/webhooks/.test(url.pathname))
     return reply(response, 200, webhooks(url.pathname.split("/").slice(4)));
   if (url.searchParams.has("search"))

@@ -273,6 +273,13 @@ const account = createRoute({
   component: lazyRouteComponent(() => import("../pages/security/Account"), "Account"),
 });
 
+const inbound = createRoute({
+  getParentRoute: () => root,
+  path: "/inbound",
+  validateSearch: (search: Record<string, unknown>) => chosen(texts(search, "topic", "name")),
+  component: lazyRouteComponent(() => import("../pages/inbound/Inbound"), "Inbound"),
+});
+
 const webhooks = createRoute({
   getParentRoute: () => root,
   path: "/webhooks",
@@ -338,6 +345,7 @@ export const router = createRouter({
     transactions,
     mirror,
     connectors,
+    inbound,
     webhooks,
     brokers,
     broker,

@@ -1,0 +1,103 @@
+import { useQuery } from "@tanstack/react-query";
+import { getRouteApi } from "@tanstack/react-router";
+import { useState } from "react";
+import { INBOUND_KEY, type InboundEndpoint, readEndpoints } from "../../api/inbound";
+import { Button } from "../../design/Controls";
+import { NoneVisible } from "../../design/NoneVisible";
+import { PageHead, Panel } from "../../design/Panel";
+import { failureOf, Pending } from "../../design/Pending";
+import { Status } from "../../design/Status";
+import { type Column, Table } from "../../design/Table";
+import { plural } from "../../format/numbers";
+import styles from "../webhooks/Webhooks.module.css";
+import { CreateEndpoint, SenderSettings } from "./EndpointDialogs";
+import { EndpointPanel } from "./EndpointPanel";
+import { senderName } from "./senders";
+
+const REFRESH_MS = 3_000;
+
+const route = getRouteApi("/inbound");
+
+const COLUMNS: Column<InboundEndpoint>[] = [
+  {
+    key: "name",
+    title: "Endpoint",
+    width: "minmax(140px, 1fr)",
+    narrowWidth: "112px",
+    cell: (row) => <b>{row.name}</b>,
+  },
+  { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", narrowWidth: "112px", cell: (row) => row.topic },
+  {
+    key: "state",
+    title: "State",
+    width: "110px",
+    narrowWidth: "96px",
+    cell: (row) => <Status signal={row.state === "active" ? "ok" : "bad"}>{row.state}</Status>,
+  },
+  { key: "sender", title: "Sender", width: "minmax(200px, 1fr)", cell: (row) => senderName(row.sender) },
+];
+
+/** The inbound endpoints of all topics that the user may describe. */
+export function Inbound() {
+  const search = route.useSearch();
+  const navigate = route.useNavigate();
+  const [isCreating, setCreating] = useState(false);
+  const [fresh, setFresh] = useState<InboundEndpoint | null>(null);
+  const found = useQuery({
+    queryKey: INBOUND_KEY,
+    queryFn: ({ signal }) => readEndpoints(signal),
+    refetchInterval: REFRESH_MS,
+  });
+  if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
+  const endpoints = found.data;
+  const blocked = endpoints.filter((each) => each.state === "blocked").length;
+  const chosen = endpoints.find(({ topic, name }) => topic === search.topic && name === search.name);
+  const changed = (endpoint: InboundEndpoint | null) => {
+    setFresh(endpoint);
+    void found.refetch();
+  };
+  return (
+    <>
+      <PageHead
+        title="Inbound"
+        actions={
+          <Button look="primary" onClick={() => setCreating(true)}>
+            Create endpoint
+          </Button>
+        }
+      >
+        {plural(endpoints.length, "endpoint")}
+        {blocked > 0 && ` · ${blocked} blocked`}
+      </PageHead>
+      <div className={styles.page}>
+        <Panel flush>
+          <Table
+            label="Inbound endpoints"
+            columns={COLUMNS}
+            count={endpoints.length}
+            rowAt={(index) => endpoints[index]}
+            keyAt={(index) => endpoints[index]?.url ?? index}
+            onRow={({ topic, name }) => void navigate({ search: { topic, name } })}
+            isMarked={(row) => row === chosen}
+            empty={
+              <NoneVisible things="inbound endpoints" title="No inbound endpoints yet">
+                An endpoint gives a topic a URL for the webhooks of GitHub, Stripe or another sender.
+              </NoneVisible>
+            }
+          />
+        </Panel>
+        {chosen !== undefined && <EndpointPanel key={chosen.url} endpoint={chosen} onChanged={changed} />}
+      </div>
+      {isCreating && (
+        <CreateEndpoint
+          onClose={() => setCreating(false)}
+          onDone={(endpoint) => {
+            changed(endpoint);
+            void navigate({ search: { topic: endpoint.topic, name: endpoint.name } });
+          }}
+        />
+      )}
+      {fresh !== null && <SenderSettings endpoint={fresh} onClose={() => setFresh(null)} />}
+    </>
+  );
+}
