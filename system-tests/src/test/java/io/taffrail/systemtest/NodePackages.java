@@ -34,7 +34,7 @@ public final class NodePackages {
 
     private static void installIfMissing() {
         boolean isInstalled =
-                Files.exists(DIRECTORY.resolve("node_modules").resolve("@kafkajs"))
+                Files.exists(DIRECTORY.resolve("node_modules").resolve("stripe"))
                         && Files.exists(BINARIES.resolve("wscat"));
         if (!isInstalled) {
             Program npm =

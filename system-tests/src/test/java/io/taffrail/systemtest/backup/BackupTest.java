@@ -71,6 +71,7 @@ class BackupTest {
     private SecuredSite site;
     private String key;
     private String apiKey;
+    private String inboundUrl;
     private List<String> orders;
 
     /** The target's URL, and its options. */
@@ -117,6 +118,11 @@ class BackupTest {
                         .get("key")
                         .asString();
         site.run("webhook", "set", "jobs", "hook", "http://127.0.0.1:1/secret-path");
+        JsonNode inbound = site.call("PUT", "/topics/jobs/inbound/in", "{'sender':'url'}");
+        inboundUrl =
+                inbound.get("path").asString()
+                        + "?access_token="
+                        + inbound.get("secret").asString();
     }
 
     private void writeTransactions() throws Exception {
@@ -327,6 +333,7 @@ class BackupTest {
                                 .asInt())
                 .isEqualTo(10_002);
         assertThat(site.run("webhook", "list")).contains("hook", "paused");
+        assertThat(site.send("POST", inboundUrl, "event").statusCode()).isEqualTo(200);
         assertThat(site.run("topic", "describe", "old")).contains("retention.ms=-1");
         assertThat(site.read(ADMIN, "old")).containsExactly("0 ancient");
         assertThat(site.run(command("restore", "--key-file", key))).contains("nothing to do");

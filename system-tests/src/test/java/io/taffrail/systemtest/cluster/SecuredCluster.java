@@ -76,6 +76,10 @@ final class SecuredCluster implements AutoCloseable {
         http = client.build();
     }
 
+    GrowingNode first() {
+        return nodes.getFirst();
+    }
+
     String brokers() {
         return nodes.stream().map(each -> each.kafka).collect(Collectors.joining(","));
     }

@@ -54,11 +54,11 @@ class DestructiveOperationsTest {
     /** Writes that only add data, or that affect only the caller's own session or consumer. */
     private static final Pattern HARMLESS_ROUTES =
             Pattern.compile(
-                    "POST /topics/(?!.*/rotate).*|PUT /topics/.*/table/.*|POST /(tokens|transactions)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|connectors|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
+                    "POST /topics/(?!.*/rotate).*|PUT /topics/.*/table/.*|POST /(tokens|transactions|inbound/.*)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|connectors|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
-                    ".* (list|describe|get|check|infer|plugins|export)|topic create|backup (create|verify)|restore|mirror (run|status|verify)|queue redrive|webhook (test|attempts)|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
+                    ".* (list|describe|get|check|infer|plugins|export)|topic create|backup (create|verify)|restore|mirror (run|status|verify)|queue redrive|webhook (test|attempts)|inbound results|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
 
     /** They need several nodes. The gateway's MultiNodePlansTest runs them. */
     private static final Set<String> MULTI_NODE_ROUTES =
@@ -252,7 +252,7 @@ class DestructiveOperationsTest {
         String[] route = row.operation().split(" ");
         String path =
                 route[1].replace("{cluster}", "0")
-                        .replace("webhooks/{name}", "webhooks/$N")
+                        .replaceAll("(webhooks|inbound)/\\{name}", "$1/\\$N")
                         .replace("{partition}", "0")
                         .replace("{key}", "k")
                         .replace("{id}", keyId)
@@ -408,6 +408,8 @@ class DestructiveOperationsTest {
                             "PUT",
                             fill("/topics/$N/webhooks/$N"),
                             fill("{'url':'$URL','configs':{'share.paused':true}}"));
+            case "inbound" ->
+                    node.call("PUT", fill("/topics/$N/inbound/$N"), "{'sender':'github'}");
             case "subject" ->
                     node.call("POST", fill("/subjects/$N/versions"), "{'schema':'\\'int\\''}");
             case "level" -> node.call("PUT", fill("/config/$N"), "{'compatibility':'NONE'}");

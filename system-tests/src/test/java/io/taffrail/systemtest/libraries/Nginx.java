@@ -18,7 +18,7 @@ public final class Nginx {
     public static ReverseProxy start(Path directory, int gatewayPort) throws IOException {
         int port = FreePorts.next();
         String server = manual(gatewayPort).replace("listen 80;", "listen 127.0.0.1:" + port + ";");
-        return start(directory, server, "http://127.0.0.1:" + port);
+        return start(directory, server, "http://127.0.0.1:" + port + "/kafka");
     }
 
     /** Terminates TLS, and offers HTTP/2. */
@@ -31,14 +31,28 @@ public final class Nginx {
         return start(
                 directory,
                 manual(gatewayPort).replace("listen 80;", listen),
-                "https://127.0.0.1:" + port);
+                "https://127.0.0.1:" + port + "/kafka");
+    }
+
+    /** Publishes only the inbound endpoints of a secured gateway, without TLS of its own. */
+    public static ReverseProxy forInbound(Path directory, int gatewayPort) throws IOException {
+        int port = FreePorts.next();
+        String server =
+                Files.readString(Path.of("../docs/guides/receive-webhooks.md"))
+                        .split("```nginx\n", -1)[1]
+                        .split("```", -1)[0]
+                        .replace(":8080", ":" + gatewayPort)
+                        .replace("listen 443 ssl", "listen 127.0.0.1:" + port)
+                        .replaceAll("ssl_certificate.*", "")
+                        .replace("http://taffrail", "https://taffrail");
+        return start(directory, server, "http://127.0.0.1:" + port);
     }
 
     private static String manual(int gatewayPort) throws IOException {
         return ReverseProxy.manual("nginx", 0, gatewayPort);
     }
 
-    private static ReverseProxy start(Path directory, String server, String origin)
+    private static ReverseProxy start(Path directory, String server, String url)
             throws IOException {
         String program = Installed.nginx();
         var config =
@@ -66,6 +80,6 @@ public final class Nginx {
         if (!process.isAlive()) {
             throw new AssertionError("nginx did not start: " + Files.readString(log));
         }
-        return new ReverseProxy(process, origin + "/kafka", log);
+        return new ReverseProxy(process, url, log);
     }
 }

@@ -35,6 +35,7 @@ public enum Manual {
             "guides/topics.md",
             "guides/command-line.md",
             "guides/csv.md",
+            "guides/receive-webhooks.md",
             "guides/sql.md",
             "guides/operations.md",
             "guides/troubleshooting.md"),
