@@ -78,6 +78,7 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       Object.values(partitionsById).map(({ replicas, leader, startOffset }) => [replicas, leader, startOffset]),
     ]);
   const produce = (name) => api("POST", `/topics/${name}/records`, "record");
+  const schedule = (name, value) => api("POST", `/topics/${name}/records?deliver_after=1d&deliver_id=a`, value);
   const ofTopic = {
     create: createTopic,
     path: (name) => `/topics/${name}/partitions`,
@@ -352,6 +353,13 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       open: (name) => press("Create queue").then(() => fill({ Topic: name, Group: name })),
       state: (name) => read(queue(name), ({ group }) => group),
       change: (name) => api("PUT", queue(name), {}),
+    },
+    "Cancel record": {
+      create: (name) => createTopic(name).then(() => schedule(name, "first")),
+      path: (name) => `/topics/${name}/scheduled`,
+      open: () => press("Cancel record"),
+      state: (name) => read(`/topics/${name}/scheduled/a`, ({ value }) => value),
+      change: (name) => schedule(name, "second"),
     },
     "Create webhook": {
       create: createTopic,

@@ -4,6 +4,7 @@ export const DESTRUCTIVE = {
   addPartitions: ["Add partitions"],
   addUser: ["Add user"],
   cancelRebalance: ["Cancel rebalance"],
+  cancelRecord: ["Cancel record"],
   changeBrokerSetting: ["Broker setting"],
   changeCompatibility: ["Change compatibility"],
   changeSetting: ["Topic setting"],

@@ -119,6 +119,7 @@ export const PAGES = {
     act: (page) => page.getByRole("button", { name: "Abort" }).first().click(),
   },
   inbound: { path: "/inbound?topic=orders&name=stripe" },
+  scheduled: { path: "/topics/orders/scheduled" },
   webhooks: {
     path: "/webhooks?topic=orders&name=shipping",
     act: (page) => page.getByRole("button", { name: "Send test" }).click(),

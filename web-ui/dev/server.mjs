@@ -17,6 +17,7 @@ import { search } from "./mock/search.mjs";
 import { sqlAnswer } from "./mock/sql.mjs";
 import * as views from "./mock/views.mjs";
 import { inbound } from "./mock/inbound.mjs";
+import { scheduled } from "./mock/scheduled.mjs";
 import { webhooks } from "./mock/webhooks.mjs";
 import { changed, topicNames } from "./mock/world.mjs";
 
@@ -123,6 +124,7 @@ const server = createServer(async (request, response) => {
     return reply(response, 200, inbound(url.pathname.split("/").slice(4)));
   if (/^\/topics\/[^/]+\/webhooks/.test(url.pathname))
     return reply(response, 200, webhooks(url.pathname.split("/").slice(4)));
+  if (/^\/topics\/[^/]+\/scheduled$/.test(url.pathname)) return reply(response, 200, scheduled);
   if (url.searchParams.has("search"))
     return void search(decodeURIComponent(url.pathname.split("/")[2]), url.searchParams, response);
   const text = await bodyOf(request);

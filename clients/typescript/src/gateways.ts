@@ -15,6 +15,8 @@ export interface ClientOptions {
   onRetry?: (error: TaffrailError) => void;
 }
 
+type Request = { method?: string; body?: string; headers?: Record<string, string> };
+
 const DAY_MS = 86_400_000;
 
 /** @internal The gateways of a cluster, and HTTP requests with failover between them. */
@@ -51,10 +53,9 @@ export class Gateways {
    *
    * @param waitsForQuota false if the caller would rather split a request that exceeds a rate limit
    */
-  async post<T>(
+  async request<T>(
     path: string,
-    body: string,
-    headers: Record<string, string> = {},
+    request: Request,
     deadlineMs = performance.now() + this.timeoutMs,
     waitsForQuota = true,
   ): Promise<T> {
@@ -66,7 +67,7 @@ export class Gateways {
       let delayMs = backoffMs(failures);
       try {
         token = await this.credentials.token();
-        const [response, text] = await this.fetch(url + path, token, { method: "POST", body, headers });
+        const [response, text] = await this.fetch(url + path, token, request);
         if (response.ok) return parseJson(text) as T;
         delayMs = Math.max(delayMs, 1000 * Number(response.headers.get("Retry-After")) || 0);
         throw responseError(response, text);
@@ -86,11 +87,17 @@ export class Gateways {
     }
   }
 
-  async fetch(
-    url: string,
-    token: string | undefined,
-    request: { method?: string; body?: string; headers?: Record<string, string> } = {},
-  ): Promise<[Response, string]> {
+  post<T>(
+    path: string,
+    body: string,
+    headers: Record<string, string> = {},
+    deadlineMs?: number,
+    waitsForQuota?: boolean,
+  ): Promise<T> {
+    return this.request(path, { method: "POST", body, headers }, deadlineMs, waitsForQuota);
+  }
+
+  async fetch(url: string, token: string | undefined, request: Request = {}): Promise<[Response, string]> {
     const headers = new Headers(request.headers);
     if (token) headers.set("Authorization", `Bearer ${token}`);
     try {

@@ -1,8 +1,10 @@
-import type { AppendedRecord } from "./api.js";
+import type { AppendedRecord, PendingRecord, ScheduledRecord } from "./api.js";
 import { bufferSize } from "./credit.js";
+import { TaffrailError } from "./errors.js";
 import { type ClientOptions, Gateways } from "./gateways.js";
 import type { NewRecord } from "./new-record.js";
 import { type ProduceOptions, Producer } from "./producer.js";
+import { cancel, delayed, type Delivery, pendingRecords } from "./schedule.js";
 import { type SubscribeOptions, Subscription } from "./subscription.js";
 import { type TableOptions, tableVersions } from "./table.js";
 import { type JobHandler, work, type WorkOptions } from "./worker.js";
@@ -25,6 +27,7 @@ export type { ConsumedRecord } from "./records.js";
 export { type Job, RejectJob, RetryJob } from "./worker.js";
 export type {
   ClientOptions,
+  Delivery,
   JobHandler,
   NewRecord,
   ProduceOptions,
@@ -56,6 +59,29 @@ export class Taffrail {
   ): Promise<AppendedRecord | AppendedRecord[]> {
     const results = await this.#producer.produce(topic, [records].flat(), options);
     return Array.isArray(records) ? results : results[0]!;
+  }
+
+  /** Delivers a record later, exactly once. Resolves when it is stored. */
+  async schedule(
+    topic: string,
+    record: NewRecord,
+    delivery: Delivery,
+    options: ProduceOptions = {},
+  ): Promise<ScheduledRecord> {
+    const [result] = await this.#producer.produce(topic, [delayed(record, delivery)], options);
+    if (!result || !("deliver_at" in result))
+      throw new TaffrailError("the gateway has appended the record at once: upgrade it");
+    return result as unknown as ScheduledRecord;
+  }
+
+  /** Yields the records that wait for their time: failed ones first, and then by time. */
+  pending(topic: string): AsyncGenerator<PendingRecord, void> {
+    return pendingRecords(this.#gateways, topic);
+  }
+
+  /** Resolves with true if the record will not be delivered, and with false if it is not pending. */
+  cancel(topic: string, id: string): Promise<boolean> {
+    return cancel(this.#gateways, topic, id);
   }
 
   /** Streams records, and reconnects without a gap. */

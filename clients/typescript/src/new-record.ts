@@ -3,7 +3,7 @@ import { base64, requirePlain, stringifyJson } from "./json.js";
 import { receivedBytes } from "./received-bytes.js";
 
 /** A string is stored as text, a `Uint8Array` or `ArrayBuffer` as bytes, and plain data as JSON. A null value is a tombstone. */
-export type NewRecord = Omit<RecordEnvelope, "topic"> & { value: unknown };
+export type NewRecord = Omit<RecordEnvelope, "topic" | `deliver_${string}`> & { value: unknown };
 
 /** @internal The record as a line of a produce request. */
 export function line(record: NewRecord): string {

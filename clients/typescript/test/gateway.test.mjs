@@ -64,6 +64,19 @@ const valuesOf = (records) => records.map((record) => record.value);
 const count = (text, part) => text.split(part).length - 1;
 
 describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
+  it("schedules, lists and cancels records", async (test) => {
+    const { topic, client, stored } = await setUp(test);
+    const late = await client.schedule(topic, { value: "late" }, { at: new Date("2200-01-01T00:00:00Z") });
+    const soon = await client.schedule(topic, { value: "soon" }, { after: 50, id: "a/b" });
+    await until(async () => (await stored()).length === 1);
+    const pending = [];
+    for await (const record of client.pending(topic)) pending.push([record.id, record.deliver_at, record.value]);
+    assert.deepEqual(pending, [[late.id, "2200-01-01T00:00:00.000Z", "late"]]);
+    assert.deepEqual([await client.cancel(topic, late.id), await client.cancel(topic, soon.id)], [true, false]);
+    assert.deepEqual(await stored(), ["soon"]);
+    await assert.rejects(client.cancel(`${topic}-missing`, "a"), NotFoundError);
+  });
+
   it("batches concurrent calls, and stores them in order", async (test) => {
     const { topic, client, proxy, stored } = await setUp(test);
     const results = await Promise.all(range(2500).map((value) => client.produce(topic, { value })));

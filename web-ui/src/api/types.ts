@@ -24,6 +24,7 @@ export type ProblemPage =
   | "group"
   | "groups"
   | "queues"
+  | "scheduled"
   | "mirror"
   | "topology"
   | "events"

@@ -104,6 +104,12 @@ const topicGroups = createRoute({
   component: lazyRouteComponent(() => import("../pages/topic/TopicGroups"), "TopicGroups"),
 });
 
+const topicScheduled = createRoute({
+  getParentRoute: () => topic,
+  path: "/scheduled",
+  component: lazyRouteComponent(() => import("../pages/topic/Scheduled"), "Scheduled"),
+});
+
 const topicKeys = createRoute({
   getParentRoute: () => topic,
   path: "/keys",
@@ -332,6 +338,7 @@ export const router = createRouter({
       topicRecords,
       topicRecord,
       topicGroups,
+      topicScheduled,
       topicKeys,
       topicTable,
       topicSchemas,

@@ -101,3 +101,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} rejected {{ $value | humanize }} HTTP requests in five minutes"
           description: "Uploads and pages need more memory than is reserved for them, so some receive 503. Send less data at once, add gateways, or increase taffrail.gateway.request-bytes-max."
+
+      # A schedule that has not been read to its end has no counts.
+      - alert: TaffrailScheduleLate
+        expr: sum by (cluster, namespace, release) ((taffrail_schedule_records{state="overdue"} > 0) or (taffrail_schedule_unread > 0)) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Scheduled records are late"
+          description: "They are kept, and consumers have not received them. Run taffrail cluster health for the topic, and taffrail schedule list for the cause."
+
+      - alert: TaffrailScheduleFailed
+        expr: sum by (cluster, namespace, release) (taffrail_schedule_records{state="failed"}) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} scheduled records cannot be delivered"
+          description: "They are kept and tried again. Run taffrail cluster health for the topic, and taffrail schedule list for the cause."

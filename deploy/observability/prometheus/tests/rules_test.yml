@@ -575,6 +575,28 @@ tests:
           - labels: 'ALERTS{alertname="TaffrailMirrorIncomplete", alertstate="firing", severity="warning", cluster="working", kind="groups"}'
             value: 1
 
+  - name: scheduled records are reported when they stay late or failed
+    interval: 1m
+    input_series:
+      - {series: 'taffrail_schedule_records{cluster="working", state="pending"}', values: "900x10"}
+      - {series: 'taffrail_schedule_records{cluster="working", state="overdue"}', values: "0 0 0 0 5 0 0 0 0 0 0"}
+      - {series: 'taffrail_schedule_records{cluster="late", state="overdue"}', values: "5x10"}
+      - {series: 'taffrail_schedule_unread{cluster="unread"}', values: "1x10"}
+      - {series: 'taffrail_schedule_records{cluster="failing", state="failed"}', values: "1x10"}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 1m
+        exp_samples: []
+      - expr: ALERTS
+        eval_time: 6m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TaffrailScheduleLate", alertstate="firing", severity="warning", cluster="late"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailScheduleLate", alertstate="firing", severity="warning", cluster="unread"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailScheduleFailed", alertstate="firing", severity="warning", cluster="failing"}'
+            value: 1
+
   - name: a certificate is reported in its last 30 days, until it is renewed
     interval: 1m
     input_series:

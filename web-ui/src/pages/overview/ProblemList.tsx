@@ -58,6 +58,12 @@ function PageLink({ problem: { page, name } }: { problem: HealthProblem }) {
         Topic {about}
       </Link>
     );
+  if (page === "scheduled")
+    return (
+      <Link to="/topics/$topic/scheduled" params={{ topic: about }}>
+        Pending records
+      </Link>
+    );
   if (page === "mirror") return <Link to="/mirror">Mirror</Link>;
   if (page === "connectors") return <Link to="/connectors">Connectors</Link>;
   if (page === "queues")

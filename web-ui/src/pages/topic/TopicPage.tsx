@@ -37,6 +37,7 @@ const TABS = [
   { to: "/topics/$topic/partitions", name: "Partitions" },
   { to: "/topics/$topic/table", name: "Table" },
   { to: "/topics/$topic/groups", name: "Groups" },
+  { to: "/topics/$topic/scheduled", name: "Scheduled" },
   { to: "/topics/$topic/keys", name: "Keys" },
   { to: "/topics/$topic/schema", name: "Schema" },
   { to: "/topics/$topic/config", name: "Config" },

@@ -422,7 +422,7 @@ components:
       properties:
         type: {enum: [committed]}
         id: {type: string}
-        results: {type: array, items: {$ref: '#/components/schemas/AppendedRecord'}}
+        results: {type: array, items: {$ref: '#/components/schemas/CommittedRecord'}}
     LagFrame:
       type: object
       description: The lag of a group. It has partitions if the subscription names the group.

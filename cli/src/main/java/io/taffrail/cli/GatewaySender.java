@@ -5,8 +5,10 @@ import io.taffrail.cli.command.GatewayClient;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -27,13 +29,24 @@ final class GatewaySender implements ProduceSender {
 
     private final GatewayClient gateway;
     private final String topic;
+    private final Map<String, String> delivery;
+    private final Consumer<JsonNode> onScheduled;
     private final List<String> lines = new ArrayList<>();
     private int waitingChars;
     private CompletableFuture<Void> requests = CompletableFuture.allOf();
     private volatile long acknowledged;
     private volatile @Nullable RecordMetadata last;
 
-    GatewaySender(GatewayClient gateway, String topic) {
+    /**
+     * @param delivery the fields that schedule each record; empty to append it now
+     */
+    GatewaySender(
+            GatewayClient gateway,
+            String topic,
+            Map<String, String> delivery,
+            Consumer<JsonNode> onScheduled) {
+        this.delivery = delivery;
+        this.onScheduled = onScheduled;
         this.gateway = gateway;
         this.topic = topic;
     }
@@ -55,11 +68,12 @@ final class GatewaySender implements ProduceSender {
         }
     }
 
-    private static String envelope(ProducerRecord<byte[], byte[]> record) {
+    private String envelope(ProducerRecord<byte[], byte[]> record) {
         ObjectNode envelope = JsonMapper.shared().createObjectNode();
         envelope.set("key", bytes(record.key()));
         envelope.set("value", bytes(record.value()));
         envelope.put("partition", record.partition());
+        delivery.forEach(envelope::put);
         ArrayNode headers = envelope.putArray("header_list");
         for (Header header : record.headers()) {
             headers.addArray().add(header.key()).add(bytes(header.value()));
@@ -84,7 +98,10 @@ final class GatewaySender implements ProduceSender {
         }
         String failure = null;
         for (JsonNode result : results(body)) {
-            if (!result.has("error")) {
+            if (result.has("deliver_at")) {
+                onScheduled.accept(result);
+                acknowledged++;
+            } else if (!result.has("error")) {
                 var partition = new TopicPartition(topic, result.path("partition").asInt(0));
                 last = new RecordMetadata(partition, result.path("offset").asLong(0), 0, -1, 0, 0);
                 acknowledged++;
@@ -112,8 +129,11 @@ final class GatewaySender implements ProduceSender {
         } catch (CompletionException e) {
             if (e.getCause() instanceof CommandFailure failure) {
                 throw new CommandFailure(
-                        "%s (%d records were appended)"
-                                .formatted(failure.getMessage(), acknowledged));
+                        "%s (%d records were %s)"
+                                .formatted(
+                                        failure.getMessage(),
+                                        acknowledged,
+                                        delivery.isEmpty() ? "appended" : "scheduled"));
             }
             throw e;
         }

@@ -132,6 +132,9 @@ final class ProduceCommand implements Callable<Integer> {
     @ArgGroup(exclusive = false, heading = "CSV:%n")
     private @Nullable CsvInput csv;
 
+    @ArgGroup(exclusive = false, heading = "Delayed delivery:%n")
+    private @Nullable DeliveryOptions delivery;
+
     private TopicRecords records = TopicRecords.PLAIN;
 
     /** Looked up at the first record of {@code --records} that needs them. */
@@ -143,10 +146,18 @@ final class ProduceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         requireCompatibleOptions();
+        Map<String, String> delayed =
+                delivery == null
+                        ? Map.of()
+                        : delivery.fields(
+                                csv == null && (values.size() == 1 || isTombstone && key != null));
         ProduceTarget target;
         try (Admin admin = cluster.admin()) {
             target = ProduceTarget.of(admin, topic, dryRun);
             isCompacted = target.isCompacted();
+            if (delivery != null) {
+                DeliveryOptions.requireSupport(admin);
+            }
             if (!isAsStored
                     && !isRecords
                     && (cluster.isGatewayNamed()
@@ -168,8 +179,12 @@ final class ProduceCommand implements Callable<Integer> {
             return 0;
         }
         try (ProduceSender sender =
-                records.hasKeyVersions()
-                        ? new GatewaySender(cluster.requireGateway(), topic)
+                records.hasKeyVersions() || !delayed.isEmpty()
+                        ? new GatewaySender(
+                                cluster.requireGateway(),
+                                topic,
+                                delayed,
+                                result -> DeliveryOptions.print(output, topic, result))
                         : new RecordSender(
                                 target.configure(cluster.properties(), acks, compression))) {
             try {
@@ -219,6 +234,10 @@ final class ProduceCommand implements Callable<Integer> {
                         || key != null && csv.hasKeyColumn())) {
             throw new CommandFailure(
                     "--csv cannot be combined with --records, --tombstone or -K, nor --key-column with -k.");
+        }
+        if (delivery != null && (isRecords || !List.of("all", "-1").contains(acks))) {
+            throw new CommandFailure(
+                    "A scheduled record gets the time of its delivery, and is written with acks=all. Omit --records and --acks.");
         }
         if (key != null && keySeparator != null) {
             throw new CommandFailure("-k and -K are mutually exclusive.");

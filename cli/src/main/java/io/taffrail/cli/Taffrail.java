@@ -18,6 +18,7 @@ import io.taffrail.cli.doctor.DoctorCommand;
 import io.taffrail.cli.gateway.BrokerCommand;
 import io.taffrail.cli.gateway.QueueAdminCommand;
 import io.taffrail.cli.gateway.QuorumCommand;
+import io.taffrail.cli.gateway.ScheduleCommand;
 import io.taffrail.cli.gateway.StrayCommand;
 import io.taffrail.cli.gateway.TransactionCommand;
 import io.taffrail.cli.gateway.WebhookCommand;
@@ -79,6 +80,7 @@ public final class Taffrail {
                     StrayCommand.class,
                     TransactionCommand.class,
                     QueueAdminCommand.class,
+                    ScheduleCommand.class,
                     WebhookCommand.class,
                     InboundCommand.class,
                     SchemaCommand.class,

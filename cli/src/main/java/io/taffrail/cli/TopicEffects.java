@@ -8,6 +8,7 @@ import io.taffrail.cli.command.Units;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.PlannedPartition;
+import io.taffrail.plan.ProtectedTopics;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +29,7 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaException;
@@ -57,6 +59,9 @@ record TopicEffects(Admin admin, TopicDescription topic) {
         if (bytes != null) {
             effects.add(Effect.note("Its replicas use " + Units.size(bytes) + " of disk."));
         }
+        if (hasSchedule()) {
+            effects.add(Effect.ofPendingRecords(topic.name()));
+        }
         if (isTiered()) {
             effects.add(Effect.note("Its records in object storage are deleted too."));
         }
@@ -66,6 +71,12 @@ record TopicEffects(Admin admin, TopicDescription topic) {
         effects.addAll(readers());
         effects.addAll(schemas(cluster));
         return effects;
+    }
+
+    /** Listed, because another cluster can deny a request for the name itself. */
+    private boolean hasSchedule() {
+        return Futures.get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names())
+                .contains(ProtectedTopics.scheduleOf(topic.name()));
     }
 
     private boolean isTiered() {

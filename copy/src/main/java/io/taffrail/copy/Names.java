@@ -1,5 +1,6 @@
 package io.taffrail.copy;
 
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -19,6 +20,21 @@ public final class Names {
                         pattern.contains("*")
                                 ? name.matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q"))
                                 : name.equals(pattern));
+    }
+
+    /**
+     * Whether a topic is included and not excluded. A schedule goes with its topic, unless its own
+     * name is listed.
+     *
+     * @param included empty for all
+     */
+    public static boolean selects(List<String> included, List<String> excluded, String topic) {
+        return (included.isEmpty() || matchesTopic(included, topic))
+                && !matchesTopic(excluded, topic);
+    }
+
+    private static boolean matchesTopic(List<String> patterns, String topic) {
+        return patterns.contains(topic) || matches(patterns, ScheduleTopics.targetOf(topic));
     }
 
     public static String listed(Collection<String> names) {

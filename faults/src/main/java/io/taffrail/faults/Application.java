@@ -187,6 +187,7 @@ final class Application implements AutoCloseable {
                     () -> http.send("GET", "/topics/" + table() + "/table/key", ""));
             attempt("an event stream", () -> http.awaitEvent(topic() + "/sse?from=earliest"));
             attempt("a WebSocket group", () -> http.awaitFrame(name, name + "-socket"));
+            attempt("a scheduled record", () -> schedule(http));
             attempt("a queue job", () -> work(http));
             attempt("a REST consumer", () -> poll(http));
             attempt("a schema", () -> http.send("POST", subject() + "/versions", SCHEMA));
@@ -214,6 +215,23 @@ final class Application implements AutoCloseable {
         attempt("a POST", () -> http.send("POST", records, "1"));
         attempt("a keyed POST", () -> http.send("POST", records, "1", "Idempotency-Key", key));
         attempt("a table write", () -> http.send("PUT", "/topics/" + table() + "/table/key", "1"));
+    }
+
+    /** Cancels one record, and waits until another is delivered. */
+    private void schedule(Session http) throws IOException, InterruptedException {
+        http.send("POST", topic() + "/records?deliver_id=cancelled&deliver_after=1d", "1");
+        http.send("DELETE", topic() + "/scheduled/cancelled", "");
+        http.send("POST", topic() + "/records?deliver_after=10ms", "1");
+        long deadlineNs = System.nanoTime() + RESPONSE_WITHIN.toNanos();
+        while (FailoverHttpClient.parse(http.send("GET", topic() + "/scheduled?limit=0", ""))
+                        .path("pending")
+                        .asLong(-1)
+                != 0) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IOException("the record was not delivered");
+            }
+            Clients.sleep(RETRY_NS / 10);
+        }
     }
 
     private void work(Session http) throws IOException, InterruptedException {

@@ -17,6 +17,8 @@ enum Feature {
     SLOW_READER,
     QUEUE,
     WEBHOOK,
+    /** Records for delayed delivery, of which some are cancelled at about their time. */
+    SCHEDULE,
     ALERT,
     /** The last write is a transaction, and Kafka consumers commit only the records they read. */
     TRAILING_MARKER,

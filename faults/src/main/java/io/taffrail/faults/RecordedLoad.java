@@ -58,6 +58,7 @@ final class RecordedLoad implements AutoCloseable {
     private final Transformers transformers;
     private final CheckResult result = new CheckResult();
     private @Nullable RecordedTopic deferred;
+    private @Nullable RecordedTopic scheduled;
     private int names;
 
     /**
@@ -145,6 +146,11 @@ final class RecordedLoad implements AutoCloseable {
             settings.put("flush.messages", "50");
             deferred = createTopic("deferred", TABLE_PARTITIONS, settings);
             produce("deferred", deferred, () -> TABLE_PARTITIONS, true, periodNs());
+        }
+        if (has(Feature.SCHEDULE)) {
+            scheduled = createTopic("scheduled", PARTITIONS, KEEP_ALL);
+            var writer = new ScheduledWrites(scheduled);
+            writers.start(ScheduledWrites.NAME, () -> writer.run(writers, slowPeriodNs()));
         }
         if (has(Feature.KEYED)) {
             http.startKeyedWrites();
@@ -304,6 +310,12 @@ final class RecordedLoad implements AutoCloseable {
         readers.drain();
         writers.stopAndJoin();
         result.addAll(awaitClean(DRAIN_WITHIN, transformers::check));
+        if (scheduled != null) {
+            result.addAll(awaitClean(DRAIN_WITHIN, new ScheduledWrites(scheduled)::checkDrained));
+            scheduled.readLog();
+            ScheduledWrites.check(
+                    scheduled.history().operations(), scheduled.history().log(), result);
+        }
         // Waits for open transactions, so that the next write is the last entry of each partition.
         topic.readLog();
         if (has(Feature.TRAILING_MARKER)) {
@@ -333,7 +345,11 @@ final class RecordedLoad implements AutoCloseable {
     }
 
     private List<WriteOperation> operations() {
-        return Stream.concat(Stream.of(topic, table), Stream.ofNullable(deferred))
+        return Stream.of(
+                        Stream.of(topic, table),
+                        Stream.ofNullable(deferred),
+                        Stream.ofNullable(scheduled))
+                .flatMap(each -> each)
                 .flatMap(each -> each.history().operations().stream())
                 .toList();
     }
@@ -364,6 +380,9 @@ final class RecordedLoad implements AutoCloseable {
         table.delete();
         if (deferred != null) {
             deferred.delete();
+        }
+        if (scheduled != null) {
+            scheduled.delete();
         }
         transformers.deleteTopics();
     }

@@ -13,6 +13,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -185,7 +187,8 @@ public final class Partitions {
                         .anyMatch(each -> !next.configs(each).equals(before.configs(each)));
 
         Set<String> differing = next.topicsDifferingFrom(before);
-        Collection<TopicImage> changed = isAllNew ? next.topics() : existing(differing, next);
+        Collection<TopicImage> changed =
+                isAllNew ? next.topics() : existing(withSchedules(differing), next);
         ports.store()
                 .follow(
                         next,
@@ -208,7 +211,7 @@ public final class Partitions {
         var logConfigs = new HashMap<Map<String, String>, LogConfig>();
         for (TopicImage topic : changed) {
             LogConfig config =
-                    StateTopics.contains(topic.name())
+                    StateTopics.contains(topic.name()) || ScheduleTopics.is(topic)
                             ? LogConfigs.of(effective, topic.name())
                             : logConfigs.computeIfAbsent(
                                     next.configs(ConfigResource.topic(topic.name())),
@@ -216,7 +219,7 @@ public final class Partitions {
             follow(
                     next,
                     topic,
-                    withSchemaCheck(config, topic, effective),
+                    withRecordCheck(config, next, topic, effective),
                     LogConfigs.minInSync(effective, cluster, topic.name()));
         }
         next.forEachTierDifference(
@@ -236,6 +239,13 @@ public final class Partitions {
         differing.stream()
                 .filter(name -> next.topic(name) == null)
                 .forEach(ports.traffic()::forget);
+    }
+
+    /** A schedule's limits follow those of its topic. */
+    private static Set<String> withSchedules(Set<String> topics) {
+        Set<String> all = new TreeSet<>(topics);
+        topics.forEach(topic -> all.add(ScheduleTopics.of(topic)));
+        return all;
     }
 
     private static List<TopicImage> existing(Set<String> names, MetadataImage image) {
@@ -321,13 +331,17 @@ public final class Partitions {
         }
     }
 
-    private LogConfig withSchemaCheck(
-            LogConfig config, TopicImage topic, EffectiveConfigs effective) {
+    private LogConfig withRecordCheck(
+            LogConfig config, MetadataImage next, TopicImage topic, EffectiveConfigs effective) {
         if (topic.partitions().stream().noneMatch(each -> each.hasReplica(localId))) {
             ports.schemas().forget(topic.name());
             return config;
         }
-        RecordCheck check = ports.schemas().checkOf(topic.name(), effective);
+        boolean isSchedule = ScheduleTopics.is(topic);
+        String target = isSchedule ? ScheduleTopics.targetOf(topic.name()) : topic.name();
+        RecordCheck schemas = ports.schemas().checkOf(topic.name(), target, effective);
+        RecordCheck check =
+                isSchedule ? ScheduleCheck.of(next, effective, target, schemas) : schemas;
         return check == null ? config : config.toBuilder().recordCheck(check).build();
     }
 

@@ -14,7 +14,8 @@ public interface TopicSchemas {
     TopicSchemas NONE =
             new TopicSchemas() {
                 @Override
-                public @Nullable RecordCheck checkOf(String topic, EffectiveConfigs configs) {
+                public @Nullable RecordCheck checkOf(
+                        String storedIn, String topic, EffectiveConfigs configs) {
                     return null;
                 }
 
@@ -30,8 +31,10 @@ public interface TopicSchemas {
     /**
      * The check for the topic's records; null if its settings require no schema. Call on the thread
      * that applies metadata to the partitions.
+     *
+     * @param storedIn the topic itself or its schedule, for {@link #forget}
      */
-    @Nullable RecordCheck checkOf(String topic, EffectiveConfigs configs);
+    @Nullable RecordCheck checkOf(String storedIn, String topic, EffectiveConfigs configs);
 
     /** Called, on the same thread, when the topic has no partition on this broker. */
     void forget(String topic);

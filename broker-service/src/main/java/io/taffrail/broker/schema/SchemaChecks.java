@@ -21,14 +21,14 @@ public final class SchemaChecks implements TopicSchemas {
     }
 
     @Override
-    public @Nullable RecordCheck checkOf(String topic, EffectiveConfigs configs) {
+    public @Nullable RecordCheck checkOf(String storedIn, String topic, EffectiveConfigs configs) {
         boolean hasKeys = configs.topicBoolean(topic, SchemaConfigs.KEY_VALIDATION);
         boolean hasValues = configs.topicBoolean(topic, SchemaConfigs.VALUE_VALIDATION);
         if (!hasKeys && !hasValues) {
-            forget(topic);
+            forget(storedIn);
             return null;
         }
-        if (topics.add(topic) && topics.size() == 1) {
+        if (topics.add(storedIn) && topics.size() == 1) {
             registry.begin();
         }
         return new SchemaCheck(

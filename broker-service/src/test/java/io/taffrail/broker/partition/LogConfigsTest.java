@@ -31,6 +31,9 @@ class LogConfigsTest {
                     "deletion.protection.enable",
                     "restore.backup",
                     "restore.topic.id",
+                    "schedule.max.records",
+                    "schedule.paused",
+                    "schedule.state",
                     "unclean.leader.election.enable",
                     "leader.replication.throttled.replicas",
                     "follower.replication.throttled.replicas");

@@ -140,6 +140,13 @@ public record Effect(String text, boolean isLoss) {
         return note("Only in object storage in %s now: %s.".formatted(topic, records(records)));
     }
 
+    public static Effect ofPendingRecords(String topic) {
+        return new Effect(
+                "It also deletes the records that are scheduled for later delivery. `taffrail schedule list %s` shows them."
+                        .formatted(topic),
+                true);
+    }
+
     public static Effect ofGroupDeletion(String group, Map<PlannedPartition, Long> offsets) {
         List<String> topics =
                 offsets.keySet().stream().map(PlannedPartition::topic).distinct().sorted().toList();

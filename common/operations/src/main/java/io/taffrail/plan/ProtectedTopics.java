@@ -25,6 +25,11 @@ public final class ProtectedTopics {
 
     private ProtectedTopics() {}
 
+    /** The topic that holds the pending records of another, and is deleted with it. */
+    public static String scheduleOf(String topic) {
+        return "__scheduled." + topic;
+    }
+
     /**
      * @throws PlanException if the topic's settings protect it against deletion
      */

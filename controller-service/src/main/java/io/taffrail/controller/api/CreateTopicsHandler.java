@@ -12,6 +12,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -173,7 +174,7 @@ final class CreateTopicsHandler implements ApiHandler {
                 result.setNumPartitions(made.partitions())
                         .setReplicationFactor((short) made.replicationFactor())
                         .setConfigs(
-                                StateTopics.contains(name)
+                                StateTopics.contains(name) || ScheduleTopics.hasPrefix(name)
                                         ? configs(name, own)
                                         : configsByOverrides.computeIfAbsent(
                                                 own, _ -> configs(name, own)));

@@ -7,19 +7,24 @@ import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.CoordinatorConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.RebalanceConfigs;
+import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.config.TransactionConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The defaults for values that a CreateTopics request omits. Internal topics have their own
@@ -37,6 +42,9 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
             Map<String, String> own,
             EffectiveConfigs effective,
             MetadataImage image) {
+        if (ScheduleTopics.is(image, topic)) {
+            return ofSchedule(ScheduleTopics.targetOf(topic), image);
+        }
         return switch (topic) {
             case StateTopics.SCHEMAS ->
                     new CreationDefaults(
@@ -86,6 +94,16 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
                         .filter(node -> !RebalanceConfigs.isDecommissioned(image, node.id()))
                         .count();
         return Math.clamp(brokers, 1, 3);
+    }
+
+    /** Pending records have as many replicas as those of their topic. */
+    private static CreationDefaults ofSchedule(String topic, MetadataImage image) {
+        var configs = new HashMap<>(image.configs(ConfigResource.topic(topic)));
+        configs.keySet().retainAll(Set.of(TopicConfigs.MIN_INSYNC_REPLICAS));
+        configs.putAll(ScheduleConfigs.DEFAULTS);
+        PartitionImage first = image.partition(topic, 0);
+        return new CreationDefaults(
+                1, first == null ? stateReplicas(image) : first.targetReplicas().size(), configs);
     }
 
     private static CreationDefaults ofQueueState(EffectiveConfigs effective, MetadataImage image) {

@@ -65,12 +65,14 @@ public final class FeatureRules {
                         .or(() -> NotificationRules.downgradeRejection(image, update))
                         .or(() -> BackupRules.downgradeRejection(image, update))
                         .or(() -> MirrorRules.downgradeRejection(image, update.level()))
+                        .or(() -> ScheduleRules.downgradeRejection(image, update.level()))
                         .or(() -> NewerSettingsRules.downgradeRejection(image, update))
                 : checkLevel(image, command)
                         .or(() -> LevelGatedSettings.checkPerBroker(command))
                         .or(() -> QueueRules.rejection(image, command))
                         .or(() -> NotificationRules.rejection(image, command))
                         .or(() -> UserRules.rejection(image, command))
+                        .or(() -> ScheduleRules.rejection(image, command))
                         .or(() -> StateTopicRules.rejection(image, command));
     }
 

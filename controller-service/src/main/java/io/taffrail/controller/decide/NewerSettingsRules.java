@@ -7,6 +7,7 @@ import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
+import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -37,6 +38,8 @@ final class NewerSettingsRules {
                     RulesLevels.KAFKA_4_4_SETTINGS,
                     DeletionProtection.ENABLE,
                     RulesLevels.DELETION_PROTECTION,
+                    ScheduleConfigs.MAX_RECORDS,
+                    RulesLevels.SCHEDULES,
                     TierConfigs.NEVER_COMPACTED,
                     RulesLevels.TIER_RULES,
                     TierConfigs.COPY_BYTES_PER_SECOND,

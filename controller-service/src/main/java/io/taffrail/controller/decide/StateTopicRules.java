@@ -14,6 +14,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
@@ -47,16 +48,17 @@ public final class StateTopicRules {
                                     "internal topic %s cannot grow to %d partitions, because existing entries would no longer be found: reassign its partitions to spread the load",
                                     grow.topic(),
                                     grow.total()));
-            case CreateTopic create -> rejection(create);
+            case CreateTopic create -> rejection(image, create);
             case AlterConfigs alter when alter.resource().type() == ConfigResource.Type.TOPIC ->
                     alter.edits().stream()
-                            .flatMap(edit -> rejection(alter.resource().name(), edit).stream())
+                            .flatMap(edit ->
+                                    rejection(image, alter.resource().name(), edit).stream())
                             .findFirst();
             default -> Optional.empty();
         };
     }
 
-    private static Optional<Rejected> rejection(CreateTopic create) {
+    private static Optional<Rejected> rejection(MetadataImage image, CreateTopic create) {
         int partitions = Math.max(create.partitions(), create.assignment().size());
         boolean hasOnePartition =
                 create.name().equals(StateTopics.SCHEMAS)
@@ -71,19 +73,22 @@ public final class StateTopicRules {
         }
         return create.configs().entrySet().stream()
                 .flatMap(each ->
-                        StateTopicConfigs.rejection(create.name(), each.getKey(), each.getValue())
+                        StateTopicConfigs.rejection(
+                                image, create.name(), each.getKey(), each.getValue())
                                 .stream())
                 .map(Rejected::new)
                 .findFirst();
     }
 
-    private static Optional<Rejected> rejection(String topic, ConfigEdit edit) {
+    private static Optional<Rejected> rejection(
+            MetadataImage image, String topic, ConfigEdit edit) {
         String value = edit.value();
-        if (value == null || !StateTopics.contains(topic)) {
+        if (value == null || !(StateTopics.contains(topic) || ScheduleTopics.is(image, topic))) {
             return Optional.empty();
         }
         return switch (edit.operation()) {
-            case SET -> StateTopicConfigs.rejection(topic, edit.key(), value).map(Rejected::new);
+            case SET ->
+                    StateTopicConfigs.rejection(image, topic, edit.key(), value).map(Rejected::new);
             case DELETE -> Optional.empty();
             case APPEND, SUBTRACT ->
                     edit.key().equals(TopicConfigs.CLEANUP_POLICY)

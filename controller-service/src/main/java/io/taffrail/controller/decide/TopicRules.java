@@ -21,11 +21,11 @@ import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionsAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
-import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicNames;
@@ -50,6 +50,7 @@ final class TopicRules {
             MetadataImage image, CreateTopic command, long seed) {
         Optional<Rejected> rejection =
                 nameRejection(image, command.name())
+                        .or(() -> ScheduleRules.creationRejection(image, command))
                         .or(() -> TopicConfigs.rejection(command.configs()).map(Rejected::new))
                         .or(() ->
                                 TierSettingsRules.rejection(
@@ -90,7 +91,7 @@ final class TopicRules {
         if (protection != null) {
             return reject(protection.reason(), "%s", protection.message());
         }
-        return new Decision<>(List.of(new TopicDeleted(topic.id(), topic.name())), new Accepted());
+        return new Decision<>(ScheduleRules.deletion(image, topic), new Accepted());
     }
 
     static Decision<MetadataEvent, CommandReply> addPartitions(
@@ -181,7 +182,11 @@ final class TopicRules {
         boolean isMirrorStatus =
                 name.equals(StateTopics.MIRROR_STATUS)
                         && image.featureLevel(FeatureRules.RULES) >= RulesLevels.MIRRORS;
-        return isCanaryTopic || isIdempotencyTopic || isMirrorStatus || INTERNAL.contains(name);
+        return isCanaryTopic
+                || isIdempotencyTopic
+                || isMirrorStatus
+                || ScheduleTopics.is(image, name)
+                || INTERNAL.contains(name);
     }
 
     private static Optional<Rejected> nameRejection(MetadataImage image, String name) {

@@ -9,6 +9,7 @@ import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.runtime.Backoff;
 import java.util.LinkedHashMap;
@@ -43,6 +44,7 @@ final class CutReader {
     private enum Kind {
         INTERNAL,
         NAMED,
+        SCHEDULE,
         COMPACTED,
         OTHER
     }
@@ -58,7 +60,7 @@ final class CutReader {
         MetadataImage first = router.metadata().image();
         Map<PartitionRef, Long> starts = logs.offsets(partitions(first, _ -> true), Logs.EARLIEST);
         Map<PartitionRef, Long> ends = new LinkedHashMap<>();
-        for (Kind kind : List.of(Kind.INTERNAL, Kind.NAMED)) {
+        for (Kind kind : List.of(Kind.INTERNAL, Kind.NAMED, Kind.SCHEDULE)) {
             Map<PartitionRef, Long> read =
                     logs.offsets(partitions(first, kind::equals), Logs.LATEST);
             awaitTransactions(read, Long.MAX_VALUE);
@@ -94,6 +96,9 @@ final class CutReader {
         List<String> named = options.positionTopics();
         if (StateTopics.contains(topic)) {
             return Kind.INTERNAL;
+        }
+        if (ScheduleTopics.is(image, topic)) {
+            return Kind.SCHEDULE;
         }
         if (named != null && Names.matches(named, topic)) {
             return Kind.NAMED;

@@ -5,6 +5,7 @@ import io.taffrail.copy.run.CopyException;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Collection;
@@ -28,10 +29,8 @@ record InterruptedRestore(MetadataImage image, Map<String, RestoreMark> topics) 
                     Selection.isRestoring(image, topic) ? RestoreMark.read(image, name) : null;
             if (mark != null
                     && isOfWholeCluster(image, name) == given.isWholeCluster()
-                    && (given.isWholeCluster()
-                            ? !given.excluded().contains(name)
-                            : mark.topic().equals(given.topic())
-                                    && name.equals(given.nameOf(mark.topic())))) {
+                    && given.includes(mark.topic())
+                    && name.equals(given.nameOf(mark.topic()))) {
                 topics.put(name, mark);
             }
         }
@@ -59,8 +58,10 @@ record InterruptedRestore(MetadataImage image, Map<String, RestoreMark> topics) 
             return "ID";
         }
         return mark.backupId()
-                + (isOfWholeCluster(image, name) ? "" : " --topic " + mark.topic())
-                + (mark.topic().equals(name) ? "" : " --as " + name);
+                + (isOfWholeCluster(image, name)
+                        ? ""
+                        : " --topic " + ScheduleTopics.targetOf(mark.topic()))
+                + (mark.topic().equals(name) ? "" : " --as " + ScheduleTopics.targetOf(name));
     }
 
     /** How to start again instead. */

@@ -1,6 +1,6 @@
 package io.taffrail.copy.backup;
 
-import java.util.Objects;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,20 @@ public record RestoreOptions(
     }
 
     String nameOf(String original) {
-        return Objects.requireNonNullElse(newName, original);
+        return newName == null
+                ? original
+                : original.equals(topic) ? newName : ScheduleTopics.of(newName);
+    }
+
+    /** Whether that topic of the backup is restored. A schedule goes with its topic. */
+    boolean includes(String original) {
+        return topic == null
+                ? !excludes(original)
+                : original.equals(topic) || original.equals(ScheduleTopics.of(topic));
+    }
+
+    boolean excludes(String name) {
+        return excluded.contains(name) || excluded.contains(ScheduleTopics.targetOf(name));
     }
 
     boolean isWholeCluster() {

@@ -11,6 +11,7 @@ import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.Protections;
+import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
@@ -26,6 +27,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.time.Instant;
@@ -176,16 +178,12 @@ public final class RestorePlan {
                 .anyMatch(name ->
                         name != null
                                 && (StateTopics.contains(name)
+                                        || ScheduleTopics.hasPrefix(name)
                                         || OF_EVERY_CLUSTER.contains(name)))) {
             throw new CopyException(
                     "An internal topic cannot be restored alone. Restore the whole backup into an empty cluster.");
         }
-        return backup.topics().stream()
-                .filter(each ->
-                        options.isWholeCluster()
-                                ? !options.excluded().contains(each.name())
-                                : each.name().equals(options.topic()))
-                .toList();
+        return backup.topics().stream().filter(each -> options.includes(each.name())).toList();
     }
 
     private RestoredTopic plan(Topic topic, String name, long nowMs) {
@@ -199,7 +197,13 @@ public final class RestorePlan {
                 .removeIf(key ->
                         OF_NODES.matcher(key).matches() || BackupConfigs.NAMES.contains(key));
         boolean isExpiring = false;
-        if (!StateTopics.contains(name)) {
+        if (ScheduleTopics.hasPrefix(name)) {
+            keepMinimum(topic, replicas, settings);
+            settings.remove(ScheduleConfigs.STATE);
+            notes.add(
+                    "The pending records of topic %s are restored, and delivered when they are due, even if the original cluster has delivered them since the backup. "
+                            .formatted(ScheduleTopics.targetOf(name)));
+        } else if (!StateTopics.contains(name)) {
             keepInherited(topic, replicas, settings);
             keepTiering(topic, name, settings);
             isExpiring = noteRetention(topic, name, nowMs);
@@ -252,6 +256,10 @@ public final class RestorePlan {
                         settings.putIfAbsent(name, value);
                     }
                 });
+        keepMinimum(topic, replicas, settings);
+    }
+
+    private void keepMinimum(Topic topic, int replicas, Map<String, String> settings) {
         int minimum = (int) Math.min(number(topic, TopicConfigs.MIN_INSYNC_REPLICAS), replicas);
         if (topic.settings().containsKey(TopicConfigs.MIN_INSYNC_REPLICAS)
                 || minimum
@@ -332,7 +340,7 @@ public final class RestorePlan {
             if (planned == null
                     ? options.isWholeCluster()
                             && !OF_EVERY_CLUSTER.contains(existing.name())
-                            && !options.excluded().contains(existing.name())
+                            && !options.excludes(existing.name())
                     : !isOurs(target.image(), planned.source(), planned.name())) {
                 others.add(existing.name());
             }

@@ -33,9 +33,7 @@ public record Selection(List<String> included, List<String> excluded) {
 
     boolean includes(String topic) {
         return !NEVER_READ.contains(topic)
-                && (StateTopics.contains(topic)
-                        || ((included.isEmpty() || Names.matches(included, topic))
-                                && !Names.matches(excluded, topic)));
+                && (StateTopics.contains(topic) || (Names.selects(included, excluded, topic)));
     }
 
     /** The topics that a backup reads. */

@@ -59,6 +59,20 @@ record Chunk(List<Batch> batches, long endOffset, boolean isCompacted, int sizeB
         return new Chunk(List.of(), endOffset, true, 0);
     }
 
+    /** The part that starts at the fetch's offset, and has the batches before the limit. */
+    Chunk before(long offset, long limitOffset) {
+        if (endOffset <= limitOffset) {
+            return this;
+        }
+        List<Batch> kept =
+                batches.stream().filter(each -> each.baseOffset() < limitOffset).toList();
+        return new Chunk(
+                kept,
+                kept.isEmpty() ? offset : Math.max(offset, kept.getLast().endOffset()),
+                isCompacted,
+                sizeBytes);
+    }
+
     /** The batches that have committed records. */
     Stream<ByteBuffer> records() {
         return batches.stream().flatMap(each -> Stream.ofNullable(each.records()));

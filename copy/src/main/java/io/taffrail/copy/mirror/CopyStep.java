@@ -53,6 +53,7 @@ final class CopyStep {
      *
      * @param turn distinguishes it from every other claim
      * @param needsAllRecords false if an empty target may still begin at the source's start
+     * @param limitOffset no batch is copied that starts at or after it
      */
     record Claim(
             long turn,
@@ -61,7 +62,8 @@ final class CopyStep {
             boolean isCompacted,
             boolean needsAllRecords,
             CopyPosition position,
-            Moment began) {}
+            Moment began,
+            long limitOffset) {}
 
     /**
      * What a step has done with one partition.
@@ -279,7 +281,11 @@ final class CopyStep {
         }
         Chunk chunk;
         try {
-            chunk = chunkOf(item, fetched);
+            chunk =
+                    chunkOf(item, fetched)
+                            .before(
+                                    item.fetchOffset,
+                                    Math.max(item.claim.limitOffset(), position.target().end()));
         } catch (CopyException e) {
             item.failure = String.valueOf(e.getMessage());
             return;

@@ -46,8 +46,7 @@ public record MirrorOptions(
     }
 
     boolean selects(String topic) {
-        return (topics.isEmpty() || Names.matches(topics, topic))
-                && !Names.matches(excluded, topic);
+        return Names.selects(topics, excluded, topic);
     }
 
     boolean selectsGroup(String group) {

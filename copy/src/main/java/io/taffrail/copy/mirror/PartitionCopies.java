@@ -5,6 +5,7 @@ import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import io.taffrail.kernel.runtime.Backoff;
@@ -219,9 +220,19 @@ final class PartitionCopies {
                         copy.topic.isCompacted(),
                         copy.needsAllRecords(),
                         copy.position(),
-                        run.now());
+                        run.now(),
+                        copy.limit == null
+                                ? Long.MAX_VALUE
+                                : copy.limit.endOffset(time -> hasTopicReached(copy, time)));
         copy.claim = claim;
         return claim;
+    }
+
+    private boolean hasTopicReached(PartitionCopy schedule, Moment time) {
+        String topic = ScheduleTopics.targetOf(schedule.target.topic());
+        return copies.values().stream()
+                .filter(copy -> copy.target.topic().equals(topic))
+                .allMatch(copy -> hasReached(copy, time));
     }
 
     private void addLoad(CopyStep.Claim claim, int steps) {
@@ -333,11 +344,13 @@ final class PartitionCopies {
 
     /** Whether all that have not stopped have the records that the source had at that time. */
     synchronized boolean haveReached(Moment time) {
-        return copies.values().stream()
-                .allMatch(copy ->
-                        copy.isStopped()
-                                || (copy.position().reached() instanceof Moment reached
-                                        && reached.msSince(time) >= 0));
+        return copies.values().stream().allMatch(copy -> hasReached(copy, time));
+    }
+
+    private static boolean hasReached(PartitionCopy copy, Moment time) {
+        return copy.isStopped()
+                || (copy.position().reached() instanceof Moment reached
+                        && reached.msSince(time) >= 0);
     }
 
     synchronized List<View> views() {

@@ -2,6 +2,7 @@ package io.taffrail.copy.mirror;
 
 import io.taffrail.copy.kafka.Leader;
 import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import io.taffrail.kernel.runtime.Moment;
@@ -26,6 +27,9 @@ final class PartitionCopy {
 
     /** The step that is working on the partition. */
     CopyStep.@Nullable Claim claim;
+
+    /** Null unless it is a schedule. */
+    final @Nullable ScheduleLimit limit;
 
     long readyMs;
     long claimedTurn;
@@ -68,6 +72,7 @@ final class PartitionCopy {
             Moment now) {
         this.target = target;
         this.isAdded = isAdded;
+        this.limit = ScheduleTopics.hasPrefix(target.topic()) ? new ScheduleLimit() : null;
         this.topic = topic;
         position = CopyPosition.of(earlier);
         busyMs = now.stopwatchMs();
@@ -170,6 +175,9 @@ final class PartitionCopy {
         }
         position = next;
         settle(next.reached());
+        if (limit != null) {
+            limit.onSourceEnd(next.source().end(), now);
+        }
     }
 
     void onReported(@Nullable Problem problem) {

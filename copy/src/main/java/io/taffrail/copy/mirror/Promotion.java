@@ -147,7 +147,11 @@ public final class Promotion {
         requireAllTopics(selected);
         var tasks = new Tasks(run, clusters.notes());
         try (var copier =
-                new Copier(clusters, target, names::contains, _ -> false, workers, tasks)) {
+                        new Copier(clusters, target, names::contains, _ -> false, workers, tasks);
+                var schedules = new SourceSchedules(clusters)) {
+            if (!isDryRun) {
+                requireCopied(schedules.pause(topics));
+            }
             var positions = new PositionCopy(clusters, options, copier.copies());
             Activity first = read(topics, positions);
             long idleUntilMs = run.stopwatchMs() + idleMs;
@@ -189,6 +193,7 @@ public final class Promotion {
                                                     statuses.get(topic.image().id())))
                             .toList();
             ForcedPromotion.reserveSchemaIds(clusters.router(), fence, topics, unfinished, run);
+            schedules.handOver();
             fence.promote(topics, statuses);
             tasks.stop();
             promoted.remember(selected, statuses);

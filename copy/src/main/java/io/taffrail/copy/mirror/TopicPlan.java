@@ -13,11 +13,13 @@ import io.taffrail.copy.kafka.TopicChanges.NewTopic;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
@@ -109,7 +111,7 @@ final class TopicPlan {
     /** These describe the cluster that has them. */
     static boolean isInternal(PublicCluster.Topic topic) {
         String name = topic.name();
-        return topic.isInternal()
+        return (topic.isInternal() && !ScheduleTopics.hasPrefix(name))
                 || Names.matches(UNMARKED_INTERNAL, name)
                 || (StateTopics.contains(name) && !name.equals(StateTopics.SCHEMAS));
     }
@@ -122,7 +124,9 @@ final class TopicPlan {
         String name = topic.name();
         TopicImage existing = target.image().topic(name);
         MirroredTopic mirrored = existing == null ? null : MirroredTopic.of(target, existing);
-        if (existing == null) {
+        if (existing == null && ScheduleTopics.hasPrefix(name)) {
+            createSchedule(topic);
+        } else if (existing == null) {
             create(topic);
         } else if (mirrored == null || !mirrored.isFrom(source)) {
             omitted.put(
@@ -131,6 +135,28 @@ final class TopicPlan {
                             + name);
         } else if (!mirrored.isPromoted() && mirrored.in(source) != null) {
             update(topic, mirrored);
+        }
+    }
+
+    /** Its records must not reach any other topic than the copy of their own. */
+    private void createSchedule(PublicCluster.Topic schedule) {
+        TopicImage topic = target.image().topic(ScheduleTopics.targetOf(schedule.name()));
+        MirroredTopic copy = topic == null ? null : MirroredTopic.of(target, topic);
+        if (!schedule.isInternal()) {
+            omitted.put(
+                    schedule.name(),
+                    "its name is reserved for delayed delivery. Leave it out with --exclude "
+                            + schedule.name());
+        } else if (topic == null
+                || (copy != null
+                        && !copy.isPromoted()
+                        && copy.isFrom(source)
+                        && copy.in(source) != null)) {
+            create(schedule);
+        } else if (copy == null || !copy.isPromoted()) {
+            omitted.put(
+                    schedule.name(),
+                    "topic %s of the target is not the copy of its topic".formatted(topic.name()));
         }
     }
 
@@ -208,7 +234,8 @@ final class TopicPlan {
                     String value = key == null ? setting.value() : key.canonical(setting.value());
                     boolean isKept =
                             setting.isOverride()
-                                    || ((INHERITED.contains(name)
+                                    || (!ScheduleTopics.hasPrefix(topic)
+                                            && (INHERITED.contains(name)
                                                     || CopiedTiering.LIMITS.contains(name))
                                             && !value.equals(defaultOf(target, name)));
                     if (!isKept || isOfCluster(name)) {
@@ -280,6 +307,7 @@ final class TopicPlan {
     private static boolean isOfCluster(String name) {
         return MirrorConfigs.NAMES.contains(name)
                 || BackupConfigs.NAMES.contains(name)
+                || ScheduleConfigs.OF_SCHEDULE.contains(name)
                 || name.equals(TopicConfigs.LEADER_THROTTLED_REPLICAS)
                 || name.equals(TopicConfigs.FOLLOWER_THROTTLED_REPLICAS);
     }

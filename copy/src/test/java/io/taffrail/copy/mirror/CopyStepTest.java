@@ -69,7 +69,14 @@ class CopyStepTest {
             var leader = new Leader(BROKER, 0);
             var route = new PartitionCopy.Route(partition, leader, leader);
             return new CopyStep.Claim(
-                    0, partition, route, isCompacted, true, position, new Moment(1, 1));
+                    0,
+                    partition,
+                    route,
+                    isCompacted,
+                    true,
+                    position,
+                    new Moment(1, 1),
+                    Long.MAX_VALUE);
         }
 
         void take(CopyStep.Result next) {

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,13 +52,22 @@ final class SimDeployment {
 
     private final Random random;
     private final SimFaults faults;
+    private final Consumer<SimGateway> onAssembled;
     private final Map<Integer, SimGateway> gateways = new TreeMap<>();
 
     private int nextAddress = FIRST_CLIENT;
 
     SimDeployment(Random random) {
+        this(random, false, _ -> {});
+    }
+
+    /**
+     * @param onAssembled receives each new process of a gateway
+     */
+    SimDeployment(Random random, boolean isCompacted, Consumer<SimGateway> onAssembled) {
         this.random = random;
-        world = SimWorld.of(random, BROKERS, new ClusterChecker(BROKERS, 0, 1), false);
+        this.onAssembled = onAssembled;
+        world = SimWorld.of(random, BROKERS, new ClusterChecker(BROKERS, 0, 1), isCompacted);
         scheduler = world.scheduler();
         faults = new SimFaults(world, new Random(random.nextLong()), EXCLUDED, SimBroker::crash);
     }
@@ -84,6 +94,14 @@ final class SimDeployment {
 
     private void assemble(SimCoordinator node) {
         gateways.put(node.id(), new SimGateway(world, node, new Random(random.nextLong())));
+        onAssembled.accept(gateway(node.id()));
+    }
+
+    /** Kills the gateway, and starts it again. */
+    void crash(int gatewayId) {
+        SimCoordinator node = coordinators.all().get(gatewayId - SimCoordinators.FIRST_ID);
+        node.crash();
+        assemble(node);
     }
 
     /** Retries the request, which is rejected while brokers are down. */
@@ -96,6 +114,10 @@ final class SimDeployment {
                         "1048576",
                         "retention.ms",
                         "-1");
+        createTopic(name, count, settings);
+    }
+
+    void createTopic(String name, int count, Map<String, String> settings) {
         propose(
                 new CreateTopic(name, count, BROKERS, List.of(), settings),
                 () -> world.controllers().image().topic(name) != null);
@@ -150,10 +172,7 @@ final class SimDeployment {
     private void injectFault() {
         SimCoordinator node = coordinators.all().get(random.nextInt(GATEWAYS));
         switch (random.nextInt(6)) {
-            case 0 -> {
-                node.crash();
-                assemble(node);
-            }
+            case 0 -> crash(node.id());
             case 1 -> {
                 SimProcess process = node.incarnation().process();
                 process.pause();

@@ -48,6 +48,7 @@ final class SimGateway implements ClusterMetadata {
     final TransactionPool transactions;
     final IdempotentWrites keyed;
     final SimTables tables;
+    final TopicDirectory topics;
 
     private final BatchingProducer producer;
 
@@ -64,8 +65,7 @@ final class SimGateway implements ClusterMetadata {
         int deliveryMs = 500 + random.nextInt(3_000);
         // The gateway accepts timestamps that the brokers reject.
         var settings = Map.of("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
-        var topics =
-                new TopicDirectory(cluster, _ -> cluster.admin(), id, settings, deliveryMs, clock);
+        topics = new TopicDirectory(cluster, _ -> cluster.admin(), id, settings, deliveryMs, clock);
         producer =
                 new BatchingProducer(
                         client,

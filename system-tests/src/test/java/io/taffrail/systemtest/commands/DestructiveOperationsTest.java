@@ -397,6 +397,9 @@ class DestructiveOperationsTest {
                                                             "--execute"))
                                             .exitCode())
                             .isZero();
+            case "pending" ->
+                    node.call(
+                            "POST", fill("/topics/$N/records?deliver_after=1d&deliver_id=$N"), "1");
             case "queue" -> node.call("PUT", fill("/topics/$N/queues/$N"), "");
             case "paused" ->
                     node.call(

@@ -27,6 +27,7 @@ public enum Manual {
             "guides/websocket.md",
             "guides/consumer-groups.md",
             "guides/queues.md",
+            "guides/delayed-delivery.md",
             "guides/rest-proxy.md",
             "reference/admin-api.md",
             "reference/dashboard-api.md",

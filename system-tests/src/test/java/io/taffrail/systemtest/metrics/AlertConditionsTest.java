@@ -362,6 +362,25 @@ class AlertConditionsTest {
     }
 
     @Test
+    @Order(6)
+    void aScheduleThatIsPausedFullAndThenFails() throws Exception {
+        var topic = List.of(new ConfigResource(ConfigResource.Type.TOPIC, "later"));
+        var schedule = List.of(new ConfigResource(ConfigResource.Type.TOPIC, "__scheduled.later"));
+        create("later", 1, Map.of());
+        post("/topics/later/records?deliver_after=1d", "tomorrow");
+        set(schedule, "schedule.paused", "true");
+        post("/topics/later/records?deliver_after=1s", "x".repeat(2_000));
+        set(topic, "schedule.max.records", "2");
+        awaitActive("ScheduleLate");
+        overviewSays("of topic later are late", "has reached its limit of pending records");
+        set(topic, "max.message.bytes", "1000");
+        set(schedule, "schedule.paused", "false");
+        awaitActive("ScheduleFailed");
+        overviewSays("of topic later cannot be delivered");
+        cluster.admin().deleteTopics(List.of("later")).all().get();
+    }
+
+    @Test
     @Order(7)
     void tooManyStreamsAndUploads() throws Exception {
         String stream =

@@ -21,8 +21,10 @@ class ClientTypesTest {
             List.of(
                     "AppendedRecord",
                     "BatchResults",
+                    "PendingPage",
                     "Problem",
                     "RecordEnvelope",
+                    "ScheduledRecord",
                     "TopicRecord",
                     "WorkQueueRecord",
                     "WorkQueueResults");

@@ -17,6 +17,9 @@ public final class AccessRules {
     /** Allows everything to everyone. */
     public static final AccessRules NONE = new AccessRules(AccessSettings.OFF, AccessImage.EMPTY);
 
+    /** With this prefix, a name stands for the pending records of a topic, and has its ACLs. */
+    public static final String SCHEDULE_PREFIX = "__scheduled.";
+
     /** A name that no resource has, so that only wildcard ACLs apply to it. */
     private static final String NO_NAME = "\0";
 
@@ -58,7 +61,9 @@ public final class AccessRules {
         if (caller.isNode() || settings.superUsers().contains(caller.principal())) {
             return new AccessDecision(true, AccessDecision.Reason.SUPER_USER, List.of());
         }
-        List<Acl> acls = image.aclsFor(kind, name);
+        boolean isSchedule = kind == ResourceKind.TOPIC && name.startsWith(SCHEDULE_PREFIX);
+        List<Acl> acls =
+                image.aclsFor(kind, isSchedule ? name.substring(SCHEDULE_PREFIX.length()) : name);
         if (acls.isEmpty()) {
             boolean needsAcl =
                     kind == ResourceKind.USER

@@ -5,6 +5,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +25,15 @@ public final class DeletionProtection {
                 "Whether requests to delete the topic or to purge its records are rejected, also for super users. Retention and compaction still apply. A copy is protected once it is restored or promoted.");
     }
 
-    /** Why the topic cannot be deleted or purged, or null. */
+    /** Why the topic cannot be deleted or purged, or null. A schedule is as safe as its topic. */
     public static @Nullable Rejection rejection(MetadataImage image, String topic) {
         Map<String, String> own = image.configs(ConfigResource.topic(topic));
         // A copy must be able to follow its original, and to start again.
         boolean isCopying =
                 MirrorConfigs.isMirrored(own) || own.containsKey(BackupConfigs.IN_PROGRESS);
+        if (!isCopying && ScheduleTopics.is(image, topic)) {
+            return rejection(image, ScheduleTopics.targetOf(topic));
+        }
         return Boolean.parseBoolean(own.getOrDefault(ENABLE, "").strip()) && !isCopying
                 ? new Rejection(
                         ErrorCode.POLICY_VIOLATION,

@@ -7,6 +7,7 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -106,7 +107,7 @@ public final class EffectiveConfigs {
     /** The value that the topic would have with these overrides. */
     public ConfigValue topicValue(String topic, Map<String, String> own, ConfigKey key) {
         ConfigValue value = topicValue(own, key);
-        Requirement required = StateTopicConfigs.requirement(topic, key.name());
+        Requirement required = StateTopicConfigs.requirement(image, topic, key.name());
         if (required == null || isElectedByEarlierRules(key)) {
             return value;
         }
@@ -114,7 +115,23 @@ public final class EffectiveConfigs {
         Candidate fallback = candidates.removeLast();
         candidates.removeIf(each -> !required.allows(each.value(), each.source()));
         candidates.add(new Candidate(fallback.name(), required.value(), ConfigSource.DEFAULT));
+        if (key.name().equals(TopicConfigs.MAX_MESSAGE_BYTES) && ScheduleTopics.hasPrefix(topic)) {
+            raiseToTarget(topic, candidates);
+        }
         return new ConfigValue(key, candidates);
+    }
+
+    /** A schedule accepts every record that its topic does. */
+    private void raiseToTarget(String schedule, List<Candidate> candidates) {
+        String name = TopicConfigs.MAX_MESSAGE_BYTES;
+        long needed =
+                Math.min(
+                        Integer.MAX_VALUE,
+                        topicLong(ScheduleTopics.targetOf(schedule), name)
+                                + ScheduleConfigs.HEADER_BYTES);
+        if (needed > Long.parseLong(candidates.getFirst().value().strip())) {
+            candidates.addFirst(new Candidate(name, Long.toString(needed), ConfigSource.DEFAULT));
+        }
     }
 
     /** Controllers of two releases must elect the same leader. */

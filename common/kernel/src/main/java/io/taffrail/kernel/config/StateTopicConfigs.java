@@ -4,7 +4,9 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,9 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The required settings of the {@link StateTopics}. {@link EffectiveConfigs} skips any value that
- * violates a requirement, whether it is a cluster default or an override that an earlier release
- * accepted.
+ * The required settings of the {@link StateTopics} and of schedules. {@link EffectiveConfigs} skips
+ * any value that violates a requirement, whether it is a cluster default or an override that an
+ * earlier release accepted.
  */
 public final class StateTopicConfigs {
 
@@ -75,6 +77,25 @@ public final class StateTopicConfigs {
                                     Long.toString(IdempotencyTopic.RETENTION_MS),
                                     "keys could expire early")));
 
+    private static final Map<String, Requirement> SCHEDULE =
+            requirements(
+                    Map.of(
+                            TopicConfigs.CLEANUP_POLICY,
+                                    new Requirement(
+                                            Kind.EXACTLY,
+                                            "compact",
+                                            "pending records could be lost"),
+                            TopicConfigs.DELETE_RETENTION_MS,
+                                    new Requirement(
+                                            Kind.EXACTLY,
+                                            Long.toString(ScheduleConfigs.TOMBSTONE_MS),
+                                            "a gateway could miss a deletion"),
+                            TopicConfigs.MESSAGE_TIMESTAMP_TYPE,
+                                    new Requirement(
+                                            Kind.EXACTLY,
+                                            "CreateTime",
+                                            "generated ids depend on the timestamp")));
+
     private StateTopicConfigs() {}
 
     private static Map<String, Requirement> requirements(Map<String, Requirement> specific) {
@@ -101,7 +122,7 @@ public final class StateTopicConfigs {
         return new Requirement(Kind.AT_LEAST, TopicConfigs.key(name).defaultValue(), harm);
     }
 
-    static @Nullable Requirement requirement(String topic, String name) {
+    static @Nullable Requirement requirement(MetadataImage image, String topic, String name) {
         return switch (topic) {
             case CoordinatedTopics.CONSUMER_OFFSETS,
                     CoordinatedTopics.TRANSACTION_STATE,
@@ -110,13 +131,14 @@ public final class StateTopicConfigs {
                     StateTopics.SCHEMAS ->
                     COMPACTED.get(name);
             case IdempotencyTopic.NAME -> KEYS.get(name);
-            default -> null;
+            default -> ScheduleTopics.is(image, topic) ? SCHEDULE.get(name) : null;
         };
     }
 
     /** Why the topic cannot have this override. A malformed value is left to its own check. */
-    public static Optional<Rejection> rejection(String topic, String name, String value) {
-        Requirement required = requirement(topic, name);
+    public static Optional<Rejection> rejection(
+            MetadataImage image, String topic, String name, String value) {
+        Requirement required = requirement(image, topic, name);
         if (required == null
                 || TopicConfigs.key(name).rejection(value).isPresent()
                 || required.allows(value, ConfigSource.TOPIC_OVERRIDE)) {

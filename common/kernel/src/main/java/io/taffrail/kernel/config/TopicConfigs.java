@@ -130,6 +130,7 @@ public final class TopicConfigs {
         DeletionProtection.addToTopic(catalogue);
         BackupConfigs.addToTopic(catalogue);
         MirrorConfigs.addToTopic(catalogue);
+        ScheduleConfigs.addToTopic(catalogue);
         return catalogue.build();
     }
 

@@ -127,6 +127,9 @@ public record RulesLevels(short min, short max) {
      */
     public static final short STANDBYS = 9;
 
+    /** From this level on, records can be scheduled for later delivery. */
+    public static final short SCHEDULES = 9;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

@@ -7,6 +7,7 @@ import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicNames;
 import io.taffrail.protocol.access.AuthorizedOperations;
@@ -16,9 +17,12 @@ import io.taffrail.protocol.server.Exchange;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -60,17 +64,53 @@ public final class MetadataHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(MetadataRequestData.class);
         MetadataImage image = images.get();
-        Set<String> missing = creatable(exchange.version(), request, image);
+        Set<String> missing = missing(exchange.version(), request, image);
+        Set<String> schedules = takeSchedules(missing, image, exchange.access());
+        if (!missing.isEmpty()
+                && !configs.apply(image).brokerBoolean(BrokerConfigs.AUTO_CREATE_TOPICS_ENABLE)) {
+            missing.clear();
+        }
         Set<String> unauthorized = unauthorized(missing, exchange.access());
         missing.removeAll(unauthorized);
-        if (missing.isEmpty()) {
+        if (missing.isEmpty() && schedules.isEmpty()) {
             exchange.respond(buildResponse(exchange, request, image, unauthorized));
         } else {
-            creation.create(missing, exchange.requester())
+            (missing.isEmpty()
+                            ? CompletableFuture.<Void>completedFuture(null)
+                            : creation.create(missing, exchange.requester()))
+                    .thenCompose(_ ->
+                            schedules.isEmpty()
+                                    ? CompletableFuture.<Void>completedFuture(null)
+                                    : creation.create(schedules))
                     .whenComplete((done, failure) ->
                             exchange.respond(
                                     buildResponse(exchange, request, images.get(), unauthorized)));
         }
+    }
+
+    /**
+     * A schedule is part of its topic, so this node creates it for any client that may write.
+     *
+     * @param missing each schedule in it is replaced by its topic, if that is missing too
+     * @return the schedules to create
+     */
+    private static Set<String> takeSchedules(
+            Set<String> missing, MetadataImage image, Access access) {
+        Set<String> schedules = new LinkedHashSet<>();
+        for (String name : List.copyOf(missing)) {
+            if (ScheduleTopics.hasPrefix(name)) {
+                missing.remove(name);
+                String target = ScheduleTopics.targetOf(name);
+                if (ScheduleTopics.rejection(image, target) == null
+                        && access.allows(Operation.WRITE, ResourceKind.TOPIC, target)) {
+                    schedules.add(name);
+                    if (image.topic(target) == null) {
+                        missing.add(target);
+                    }
+                }
+            }
+        }
+        return schedules;
     }
 
     /** The missing topics that the caller may not create. Automatic creation requires CREATE. */
@@ -87,7 +127,8 @@ public final class MetadataHandler implements ApiHandler {
         return unauthorized;
     }
 
-    private Set<String> creatable(short version, MetadataRequestData request, MetadataImage image) {
+    private static Set<String> missing(
+            short version, MetadataRequestData request, MetadataImage image) {
         Set<String> names = new LinkedHashSet<>();
         // Before version 4 a client cannot disable automatic creation.
         boolean mayCreate = version < 4 || request.allowAutoTopicCreation();
@@ -99,11 +140,7 @@ public final class MetadataHandler implements ApiHandler {
                 }
             }
         }
-        boolean isEnabled =
-                !names.isEmpty()
-                        && configs.apply(image)
-                                .brokerBoolean(BrokerConfigs.AUTO_CREATE_TOPICS_ENABLE);
-        return isEnabled ? names : new LinkedHashSet<>();
+        return names;
     }
 
     private MetadataResponseData buildResponse(
@@ -139,7 +176,11 @@ public final class MetadataHandler implements ApiHandler {
             }
         }
         for (String topic : unauthorized) {
-            response.topics().find(topic).setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+            Stream.of(topic, ScheduleTopics.of(topic))
+                    .map(response.topics()::find)
+                    .filter(Objects::nonNull)
+                    .forEach(denied ->
+                            denied.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
         }
         addAuthorizedOperations(request, response, exchange.access());
         return response;

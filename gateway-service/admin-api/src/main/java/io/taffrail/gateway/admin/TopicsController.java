@@ -9,6 +9,7 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.MirroredChanges;
@@ -16,6 +17,7 @@ import io.taffrail.plan.Plan;
 import io.taffrail.protocol.access.AuthorizedOperations;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -200,6 +202,9 @@ public final class TopicsController {
     private List<Effect> ofRecords(TopicImage topic) {
         Effect deletion = Effect.ofTopicDeletion(topic.name(), cluster.use().records(topic));
         List<Effect> effects = new ArrayList<>(List.of(deletion));
+        if (ScheduleTopics.find(cluster.image(), topic.name()) != null) {
+            effects.add(Effect.ofPendingRecords(topic.name()));
+        }
         if (MirrorConfigs.isMirrored(cluster.image(), topic.name())) {
             effects.add(MirroredChanges.ofDeletion("Topic " + topic.name()));
         }

@@ -70,9 +70,9 @@ import org.springframework.util.unit.DataSize;
  *     behind; subscribers that are further behind fetch separately
  * @param indexDir the directory for scratch files of table indexes, idempotency indexes and unsent
  *     output that outgrow their share of the heap; the temporary directory by default
- * @param indexBytesMax the limit for the indexes of all tables, separately for all idempotency
- *     keys, and separately for the unsent output of sockets and streams; about 45 bytes per key,
- *     and 75 while an index grows; 0 keeps them on the heap
+ * @param indexBytesMax the limit for the indexes of all tables, separately for all schedules and
+ *     all idempotency keys, and separately for the unsent output of sockets and streams; about 45
+ *     bytes per key, and 75 while an index grows; 0 keeps them on the heap
  * @param socketsMax the maximum number of open WebSockets; above it, clients receive 429. By
  *     default the limit is derived from the heap, and clients above it receive 503
  * @param streamsMax the maximum number of open server-sent event and NDJSON streams; behaves like

@@ -49,6 +49,7 @@ import org.springframework.web.filter.UrlHandlerFilter;
     ScrapeConfiguration.class,
     HttpTlsConfiguration.class,
     RecordsConfiguration.class,
+    SchedulesConfiguration.class,
     WebhooksConfiguration.class,
     InboundConfiguration.class,
     SchemasConfiguration.class,

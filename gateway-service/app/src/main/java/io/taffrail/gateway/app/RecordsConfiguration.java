@@ -32,6 +32,7 @@ import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.TopicsServlet;
 import io.taffrail.gateway.rest.connection.HttpStreams;
 import io.taffrail.gateway.rest.peer.PeerClient;
+import io.taffrail.gateway.rest.schedule.ScheduleEndpoint;
 import io.taffrail.gateway.rest.v2.ConsumersServlet;
 import io.taffrail.gateway.rest.webhook.WebhookEndpoint;
 import io.taffrail.gateway.rest.write.KeyedSender;
@@ -317,6 +318,7 @@ class RecordsConfiguration {
             QueueServices queues,
             WebhookEndpoint webhooks,
             InboundAdministration inbound,
+            ScheduleEndpoint scheduled,
             SocketUpgrades upgrades,
             HttpStreams streams,
             RecordsIn recordsIn,
@@ -338,6 +340,7 @@ class RecordsConfiguration {
                         time.clock(),
                         recordsIn.counter()::increment,
                         meters);
+        scheduled.addTo(servlet);
         upgrades.addTo(servlet);
         inbound.addTo(servlet);
         return new ServletRegistrationBean<>(servlet, "/topics", "/topics/*");

@@ -113,9 +113,14 @@ public final class RecordEncoder {
     }
 
     private void record(BatchReader record) throws CorruptBatchException {
-        decodeError = null;
         out.raw(prefix).number(record.offset()).raw(TIMESTAMP);
         time.write(out, record.timestamp());
+        content(record);
+    }
+
+    /** Continues an open object with the record's key, value and headers, and closes it. */
+    public void content(BatchReader record) throws CorruptBatchException {
+        decodeError = null;
         out.raw(KEY);
         data(record, record.key(), encoding.key(), key);
         out.raw(VALUE);

@@ -159,6 +159,21 @@ public final class KeyIndex {
         return slot(find(key.high(), key.low()) + TIMESTAMP_AT);
     }
 
+    /** Receives a key of an index with timestamps. It must not add or remove keys. */
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(long keyHigh, long keyLow, long offset, long timestampMs);
+    }
+
+    /** Visits all keys of an index with timestamps, in no particular order. */
+    public void forEach(Visitor visitor) {
+        for (int at = 0; at < length(); at += width) {
+            if (slot(at + 2) != 0) {
+                visitor.visit(slot(at), slot(at + 1), slot(at + 2) - 1, slot(at + TIMESTAMP_AT));
+            }
+        }
+    }
+
     /** Shifts later keys into the freed slot, so that no probe sequence ends early. */
     public void remove(KeyHash key) {
         int at = find(key.high(), key.low());

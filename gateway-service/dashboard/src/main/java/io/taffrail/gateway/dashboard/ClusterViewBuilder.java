@@ -149,6 +149,7 @@ record ClusterViewBuilder(
         Collection<GroupEntry> entries = groups == null ? List.of() : groups.groups().values();
         List<Finding> more = new ArrayList<>(transactions);
         more.addAll(BackupFindings.of(tally.image(), isVisible, now.wallMs()));
+        more.addAll(ScheduleFindings.of(tally.image(), isVisible));
         brokers.tiering()
                 .forEach((broker, status) -> more.addAll(TieringFindings.of(broker, status)));
         others.present().forEach(alert -> more.add(Finding.of(alert)));

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.idempotency;
 
+import io.taffrail.gateway.keys.KeyMemory;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 

@@ -4,6 +4,7 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.KeyIndex;
+import io.taffrail.gateway.keys.KeyMemory;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.CommitSteps;
 import io.taffrail.gateway.transaction.PartitionRecords;

@@ -4,6 +4,7 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.IndexSpace;
+import io.taffrail.gateway.keys.KeyMemory;
 import io.taffrail.gateway.transaction.TransactionPorts;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.IdempotencyTopic;

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.idempotency;
 
 import io.taffrail.gateway.keys.KeyIndex;
+import io.taffrail.gateway.keys.KeyMemory;
 import io.taffrail.protocol.records.KeyHash;
 import java.util.List;
 import java.util.function.Consumer;

@@ -43,6 +43,7 @@ public final class BatchingProducer {
     private final RecordForms forms;
     private final TopicDirectory topics;
     private final StoredKeys storedKeys;
+    private final PendingRecords pending;
 
     private final ConcurrentHashMap<LaneKey, PartitionLane> lanes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, StickyPartition> sticky = new ConcurrentHashMap<>();
@@ -68,6 +69,7 @@ public final class BatchingProducer {
         this.forms = new RecordForms(schemas, topics::schemaNeeds, topics::isCompacted);
         this.topics = topics;
         this.storedKeys = storedKeys;
+        this.pending = new PendingRecords(topics, admin);
         this.writer = writer;
         this.producerIds = new ProducerIds(admin::newProducerId);
         this.limits = limits;
@@ -97,7 +99,7 @@ public final class BatchingProducer {
         TopicImage topic = orReject(topics.refresh(found), sink, firstTag, records.size());
         RecordForm form =
                 topic == null ? null : orReject(forms.of(topic), sink, firstTag, records.size());
-        if (topic == null || form == null) {
+        if (topic == null || form == null || !hasSchedule(topic, records, sink, firstTag)) {
             return;
         }
         // All records are appended to their batches before the first batch is sent.
@@ -106,7 +108,8 @@ public final class BatchingProducer {
         long bytes = 0;
         for (int i = 0; i < records.size(); i++) {
             var stored = stored(sender, topic, form, keys, records.get(i), recordBytesMax);
-            PartitionLane lane = append(topic, stored, acks, recordBytesMax, sink, firstTag + i);
+            PartitionLane lane =
+                    append(sender, topic, stored, acks, recordBytesMax, sink, firstTag + i);
             bytes += records.get(i).weightBytes();
             if (lane != null) {
                 lanesUsed.add(lane);
@@ -140,12 +143,31 @@ public final class BatchingProducer {
             ProduceAcks acks,
             int recordBytesMax,
             Deliveries sink) {
+        if (record.delay() != null && !hasSchedule(topic, List.of(record), sink, 0)) {
+            return;
+        }
         var stored = stored(sender, topic, form, stableKeys(topic, form), record, recordBytesMax);
-        PartitionLane lane = append(topic, stored, acks, recordBytesMax, sink, 0);
+        PartitionLane lane = append(sender, topic, stored, acks, recordBytesMax, sink, 0);
         sender.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, record.weightBytes());
         if (lane != null) {
             lane.flush();
         }
+    }
+
+    /** Creates the topic's schedule if a record needs it, or else rejects the records. */
+    private boolean hasSchedule(
+            TopicImage topic, List<NewRecord> records, Deliveries sink, int firstTag) {
+        for (NewRecord record : records) {
+            if (record.delay() != null) {
+                return orReject(
+                                pending.findOrCreateSchedule(topic.name()),
+                                sink,
+                                firstTag,
+                                records.size())
+                        != null;
+            }
+        }
+        return true;
     }
 
     /** The value, or null after the records were rejected with the error. */
@@ -188,7 +210,8 @@ public final class BatchingProducer {
     }
 
     /**
-     * Validates, encodes and partitions a record, for a caller that writes it itself.
+     * Validates, encodes and partitions a record, for a caller that writes it itself. A record with
+     * a delay is returned for the topic's schedule.
      *
      * @param form the topic's record form
      * @param keys see {@link #stableKeys}
@@ -204,6 +227,10 @@ public final class BatchingProducer {
         return stored(sender, topic, form, keys, record, recordBytesMax)
                 .flatMap(Write::single)
                 .flatMap(fits -> {
+                    if (fits.delay() instanceof Delay delay) {
+                        return pending.findOrCreateSchedule(topic.name())
+                                .flatMap(_ -> pending.toStored(sender, topic, fits, delay));
+                    }
                     int partition = partitionOf(topic, fits, fits.weightBytes());
                     return partition >= topic.partitions().size()
                             ? CallResult.failure(noSuchPartition(topic, partition))
@@ -240,6 +267,7 @@ public final class BatchingProducer {
     }
 
     private @Nullable PartitionLane append(
+            CallerAccess sender,
             TopicImage topic,
             CallResult<Write> stored,
             ProduceAcks acks,
@@ -250,6 +278,15 @@ public final class BatchingProducer {
         if (write == null) {
             return null;
         }
+        if (write.record().delay() instanceof Delay delay) {
+            return schedule(
+                    topic,
+                    write.single()
+                            .flatMap(record -> pending.toStored(sender, topic, record, delay)),
+                    acks,
+                    sink,
+                    tag);
+        }
         for (NewRecord tombstone : write.otherTombstones()) {
             Rejection failure = writeNow(topic, tombstone, recordBytesMax);
             if (failure != null) {
@@ -258,6 +295,31 @@ public final class BatchingProducer {
             }
         }
         return append(topic, write.record(), acks, recordBytesMax, sink, tag);
+    }
+
+    private @Nullable PartitionLane schedule(
+            TopicImage topic,
+            CallResult<NewRecord> stored,
+            ProduceAcks acks,
+            Deliveries sink,
+            int tag) {
+        if (acks != ProduceAcks.ALL) {
+            sink.rejected(
+                    tag,
+                    1,
+                    new Rejection(
+                            ErrorCode.INVALID_REQUIRED_ACKS,
+                            "a scheduled record is always written with acks=all: omit acks"));
+            return null;
+        }
+        NewRecord record = orReject(stored, sink, tag, 1);
+        TopicImage schedule =
+                record == null
+                        ? null
+                        : orReject(pending.findOrCreateSchedule(topic.name()), sink, tag, 1);
+        return record == null || schedule == null
+                ? null
+                : append(schedule, record, acks, PendingRecords.BATCH_BYTES_MAX, sink, tag);
     }
 
     /** Waits for the acknowledgement, and returns the failure or null. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param value null for a tombstone
  * @param partition the requested partition, or {@link #ANY_PARTITION}
  * @param timestampMs the record's timestamp
+ * @param delay null unless the record is delivered later
  */
 public record NewRecord(
         byte @Nullable [] key,
@@ -27,7 +28,8 @@ public record NewRecord(
         int partition,
         long timestampMs,
         DataOrigin keyOrigin,
-        DataOrigin valueOrigin) {
+        DataOrigin valueOrigin,
+        @Nullable Delay delay) {
 
     public static final int ANY_PARTITION = -1;
 
@@ -36,6 +38,9 @@ public record NewRecord(
 
     private static final int HEADER_OVERHEAD_BYTES = 8;
 
+    /** The id and the headers with which a record is stored in a schedule. */
+    private static final int DELAY_BYTES = 128;
+
     /** A record whose key and value have no declared format, or are already encoded. */
     public NewRecord(
             byte @Nullable [] key,
@@ -43,23 +48,36 @@ public record NewRecord(
             List<RecordHeader> headers,
             int partition,
             long timestampMs) {
-        this(key, value, headers, partition, timestampMs, DataOrigin.UNSTATED, DataOrigin.UNSTATED);
+        this(
+                key,
+                value,
+                headers,
+                partition,
+                timestampMs,
+                DataOrigin.UNSTATED,
+                DataOrigin.UNSTATED,
+                null);
+    }
+
+    public NewRecord withDelay(@Nullable Delay other) {
+        return new NewRecord(
+                key, value, headers, partition, timestampMs, keyOrigin, valueOrigin, other);
     }
 
     public NewRecord withPartition(int otherPartition) {
         return new NewRecord(
-                key, value, headers, otherPartition, timestampMs, keyOrigin, valueOrigin);
+                key, value, headers, otherPartition, timestampMs, keyOrigin, valueOrigin, delay);
     }
 
     public NewRecord withHeaders(List<RecordHeader> otherHeaders) {
         return new NewRecord(
-                key, value, otherHeaders, partition, timestampMs, keyOrigin, valueOrigin);
+                key, value, otherHeaders, partition, timestampMs, keyOrigin, valueOrigin, delay);
     }
 
     /** A copy whose value is declared to be JSON. */
     public NewRecord withJsonValue() {
         return new NewRecord(
-                key, value, headers, partition, timestampMs, keyOrigin, DataOrigin.JSON);
+                key, value, headers, partition, timestampMs, keyOrigin, DataOrigin.JSON, delay);
     }
 
     /** A copy whose key or value is a JSON null instead of absent. */
@@ -72,7 +90,8 @@ public record NewRecord(
                 partition,
                 timestampMs,
                 keyOrigin,
-                valueOrigin);
+                valueOrigin,
+                delay);
     }
 
     /** A copy with an encoded key or value. */
@@ -85,7 +104,8 @@ public record NewRecord(
                         partition,
                         timestampMs,
                         DataOrigin.UNSTATED,
-                        valueOrigin)
+                        valueOrigin,
+                        delay)
                 : new NewRecord(
                         key,
                         data,
@@ -93,7 +113,8 @@ public record NewRecord(
                         partition,
                         timestampMs,
                         keyOrigin,
-                        DataOrigin.UNSTATED);
+                        DataOrigin.UNSTATED,
+                        delay);
     }
 
     /** A copy with the bytes, the schema header and the partition of a stored key. */
@@ -157,7 +178,10 @@ public record NewRecord(
 
     /** An upper estimate of the memory that the record uses while it is queued. */
     public int weightBytes() {
-        int weight = OVERHEAD_BYTES;
+        int weight =
+                delay == null
+                        ? OVERHEAD_BYTES
+                        : OVERHEAD_BYTES + DELAY_BYTES + delay.chosenIdChars();
         weight += key == null ? 0 : key.length;
         weight += value == null ? 0 : value.length;
         for (RecordHeader header : headers) {

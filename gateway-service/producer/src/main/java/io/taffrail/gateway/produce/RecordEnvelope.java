@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * stored as its text, {@code {"base64":".."}} as its bytes, null as no value, and anything else as
  * the exact JSON text, unless {@code key_format} or {@code value_format} specifies otherwise.
  *
+ * <p>{@code deliver_after}, {@code deliver_at} and {@code deliver_id} describe a {@link Delay}.
+ *
  * <p>Unknown fields are ignored if there is a value. Without one, an unknown field may be a
  * misspelt value, which would turn the record into a tombstone. It is therefore rejected, and a
  * tombstone needs {@code "value":null}.
@@ -113,6 +115,9 @@ public final class RecordEnvelope {
         int keySchemaId = SchemaIdPrefix.NONE;
         int valueSchemaId = SchemaIdPrefix.NONE;
         String unknownField = null;
+        String after = null;
+        String at = null;
+        String id = null;
         while (fields.next()) {
             switch (fields.name()) {
                 case "key" -> {
@@ -129,6 +134,9 @@ public final class RecordEnvelope {
                 case "header_list" -> headerList = fields.isNull() ? null : headerList(fields);
                 case "partition" -> partition = partition(fields);
                 case "timestamp" -> timestampMs = fields.isNull() ? nowMs : timestamp(fields);
+                case "deliver_after" -> after = optionalText(fields);
+                case "deliver_at" -> at = optionalText(fields);
+                case "deliver_id" -> id = optionalText(fields);
                 case "key_format", "value_format" -> {}
                 default -> {
                     keySchemaId = schemaId(fields, "key_schema_id", keySchemaId);
@@ -148,7 +156,16 @@ public final class RecordEnvelope {
                 partition,
                 timestampMs,
                 new DataOrigin(keyNotation, keySchemaId),
-                new DataOrigin(valueNotation, valueSchemaId));
+                new DataOrigin(valueNotation, valueSchemaId),
+                Delay.parse(Delay.Names.FIELDS, after, at, id, nowMs));
+    }
+
+    private static @Nullable String optionalText(JsonObject field) throws Malformed {
+        if (field.isObject() || field.isArray()) {
+            throw new Malformed(
+                    "\"" + field.name() + "\" is not a string: use a string, or omit it");
+        }
+        return field.isNull() ? null : field.text();
     }
 
     private static int schemaId(JsonObject field, String name, int otherwise) {

@@ -15,6 +15,7 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.SchemaConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -25,6 +26,7 @@ import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicNames;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.records.ScheduledRecord;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,6 +63,7 @@ public final class TopicDirectory {
     private record RecordConstraints(
             int recordBytesMax,
             int minInSyncReplicas,
+            int pendingRecordsMax,
             boolean isCompacted,
             boolean isMirrored,
             boolean hasOwnTimes,
@@ -172,6 +175,20 @@ public final class TopicDirectory {
         return rules(topic).isCompacted();
     }
 
+    public int pendingRecordsMax(String topic) {
+        return rules(topic).pendingRecordsMax();
+    }
+
+    /** What the topic requires of a record that is delivered later. */
+    public ScheduledRecord.Target requirementsOf(TopicImage topic) {
+        RecordConstraints rules = rules(topic.name());
+        return new ScheduledRecord.Target(
+                topic.name(),
+                topic.partitions().size(),
+                rules.isCompacted(),
+                rules.recordBytesMax());
+    }
+
     /** Whether the partition is missing, or known to reject writes with {@code acks=all}. */
     public boolean isUnwritable(TopicPartition id) {
         PartitionImage partition = image().partition(id.topic(), id.partition());
@@ -225,6 +242,7 @@ public final class TopicDirectory {
                                     now.configs().topicInt(topic, TopicConfigs.MAX_MESSAGE_BYTES),
                                     now.configs().topicInt(topic, TopicConfigs.SEGMENT_BYTES)),
                             now.configs().topicInt(topic, TopicConfigs.MIN_INSYNC_REPLICAS),
+                            now.configs().topicInt(topic, ScheduleConfigs.MAX_RECORDS),
                             now.configs()
                                     .topicList(topic, TopicConfigs.CLEANUP_POLICY)
                                     .contains("compact"),
@@ -284,7 +302,10 @@ public final class TopicDirectory {
                 return CallResult.failure(rejection);
             }
         }
-        ClusterAdmin client = admin.apply(caller.now());
+        return create(name, admin.apply(caller.now()));
+    }
+
+    CallResult<TopicImage> create(String name, ClusterAdmin client) {
         var topic = new NewTopic(name, -1, (short) -1, Map.of(), Map.of());
         long begunNs = clock.nanoTime();
         while (true) {

@@ -14,6 +14,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
@@ -217,7 +218,12 @@ public final class AtomicWriteValidator {
                         .flatMap(placed -> {
                             Rejection noMemory = expansion.add(record, placed);
                             return noMemory == null
-                                    ? CallResult.of(new TopicRecord(topic.name(), placed))
+                                    ? CallResult.of(
+                                            new TopicRecord(
+                                                    record.delay() == null
+                                                            ? topic.name()
+                                                            : ScheduleTopics.of(topic.name()),
+                                                    placed))
                                     : CallResult.failure(noMemory);
                         });
     }

@@ -53,6 +53,11 @@ final class TransactionRun {
 
         /** See {@link CommitSteps#confirm}. */
         void confirm(Consumer<Boolean> mayCommit);
+
+        /** Why a transaction without such records must not commit after all, or null. */
+        default @Nullable Rejection objection() {
+            return null;
+        }
     }
 
     TransactionRun(
@@ -86,17 +91,55 @@ final class TransactionRun {
      * @param lastPartition the partition of the last records, or null
      */
     void start(@Nullable TopicPartition lastPartition) {
+        addPartitions(lastPartition);
+        runOnLoop(this::write);
+    }
+
+    /**
+     * Writes the other records only after those of the claim, and if the check has no objection.
+     *
+     * @param claim a single batch
+     * @param check must report exactly once
+     */
+    void startAfter(PartitionRecords claim, Consumer<Consumer<@Nullable Rejection>> check) {
+        addPartitions(claim.partition());
+        runOnLoop(() ->
+                sendWithRetries(
+                        () ->
+                                ports.transactions()
+                                        .produce(
+                                                id,
+                                                claim.partition(),
+                                                claim.batch(0),
+                                                ports.limits().requestTimeoutMs()),
+                        retryUntilNs,
+                        at -> {
+                            claim.written(0, at);
+                            check.accept(
+                                    objection -> runOnLoop(() -> unless(objection, this::write)));
+                        },
+                        (why, _) -> abort(new TransactionFailure(why, claim.partition(), null))));
+    }
+
+    private void unless(@Nullable Rejection objection, Runnable next) {
+        if (objection == null) {
+            next.run();
+        } else {
+            abort(TransactionFailure.ofAll(objection));
+        }
+    }
+
+    private void addPartitions(@Nullable TopicPartition other) {
         List<TopicPartition> partitions = new ArrayList<>();
         work.partitions().forEach(part -> partitions.add(part.partition()));
-        if (lastPartition != null) {
-            partitions.add(lastPartition);
+        if (other != null) {
+            partitions.add(other);
         }
         if (partitions.size() > 1) {
             // Leaders hold the records until their partitions are added, and add them if this
             // fails.
             var _ = ports.transactions().add(id, producer, partitions);
         }
-        runOnLoop(this::write);
     }
 
     private void write() {
@@ -181,7 +224,7 @@ final class TransactionRun {
         isLastSent = true;
         PartitionRecords part = last.records();
         if (part == null) {
-            commit();
+            unless(last.objection(), this::commit);
         } else {
             part.finish();
             pendingResponses = 1;

@@ -45,11 +45,12 @@ final class Replies {
                 records.stream()
                         .map(each ->
                                 new NewRecord(
-                                        null,
-                                        null,
-                                        List.of(),
-                                        each.partition(),
-                                        each.timestampMs()))
+                                                null,
+                                                null,
+                                                List.of(),
+                                                each.partition(),
+                                                each.timestampMs())
+                                        .withDelay(each.delay()))
                         .toList();
         add(new Outcome(id, withoutData, deliveries));
     }

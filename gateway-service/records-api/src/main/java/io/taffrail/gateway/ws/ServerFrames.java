@@ -5,6 +5,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
+import io.taffrail.gateway.produce.Delay;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.stream.ReadWindow;
 import io.taffrail.gateway.stream.Subscription;
@@ -143,6 +144,9 @@ final class ServerFrames {
             if (rejection != null) {
                 out.ascii("{\"error\":");
                 Problem.of(rejection).appendError(out);
+                out.raw((byte) '}');
+            } else if (records.get(i).delay() instanceof Delay delay) {
+                delay.appendResult(out.raw((byte) '{'), time);
                 out.raw((byte) '}');
             } else {
                 out.ascii("{\"partition\":").number(deliveries.partition(i));

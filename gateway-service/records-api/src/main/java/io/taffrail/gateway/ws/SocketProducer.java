@@ -127,7 +127,7 @@ final class SocketProducer {
                                 result.fold(
                                         positions ->
                                                 ServerFrames.committed(
-                                                        id, write.records(), positions),
+                                                        id, command.write().records(), positions),
                                         why -> ServerFrames.error(id, why)));
             }
         };

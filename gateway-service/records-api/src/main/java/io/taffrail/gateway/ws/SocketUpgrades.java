@@ -12,6 +12,7 @@ import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.rest.queue.QueueEndpoint.WorkerSockets;
 import io.taffrail.gateway.rest.read.SubscribeQuery;
+import io.taffrail.gateway.rest.write.RequestDelays;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.SubscribeOptions;
@@ -43,6 +44,11 @@ public final class SocketUpgrades implements WorkerSockets {
     }
 
     private void produce(HttpCall call, String topic) throws IOException, ServletException {
+        if (RequestDelays.areIn(call)) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "a socket has no delay of its own: use mode=record, and give each record a deliver_after or deliver_at field"));
+        }
         ProduceAcks acks = acks(call);
         CallerAccess caller = call.caller();
         boolean isEnvelope = call.flag("envelope") || "record".equals(call.query("mode"));

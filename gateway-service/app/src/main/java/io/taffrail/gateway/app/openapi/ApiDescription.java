@@ -42,6 +42,7 @@ public final class ApiDescription implements OpenApiCustomizer {
             List.of(
                     "common",
                     "records",
+                    "schedules",
                     "queues",
                     "webhooks",
                     "inbound",

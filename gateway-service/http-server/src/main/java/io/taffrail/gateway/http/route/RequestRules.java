@@ -28,7 +28,13 @@ public final class RequestRules {
     private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH", "DELETE");
     private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
     private static final List<String> WRITE_HEADERS =
-            List.of(IDEMPOTENCY_KEY, "If-Match", "If-None-Match");
+            List.of(
+                    IDEMPOTENCY_KEY,
+                    "If-Match",
+                    "If-None-Match",
+                    "Deliver-After",
+                    "Deliver-At",
+                    "Deliver-Id");
 
     /** Also matches the spellings that users try, such as {@code dryRun}. */
     private static final Pattern PLAN_PARAMETER = Pattern.compile("(?i)dry[-_]?run|plan[-_]?id");
@@ -86,7 +92,7 @@ public final class RequestRules {
         return request.getMethod().equals("POST") && request.getRequestURI().startsWith("/topics/");
     }
 
-    /** Ignoring one of these headers would silently duplicate or overwrite data. */
+    /** Ignoring one of these headers would silently duplicate, overwrite or deliver data. */
     private static void checkHeaders(HttpServletRequest request, @Nullable Route route) {
         for (String header : WRITE_HEADERS) {
             if (request.getHeader(header) != null
@@ -94,7 +100,9 @@ public final class RequestRules {
                 throw rejected(
                         header.equals(IDEMPOTENCY_KEY)
                                 ? "%s %s does not support %s, which applies only to record writes: omit the header"
-                                : "%s %s does not support %s: omit the header, or write to /topics/{topic}/table/{key}",
+                                : header.startsWith("Deliver-")
+                                        ? "%s %s does not support %s: use POST /topics/{topic}/records, or in a transaction the fields deliver_after and deliver_at"
+                                        : "%s %s does not support %s: omit the header, or write to /topics/{topic}/table/{key}",
                         request.getMethod(),
                         request.getRequestURI(),
                         header);

@@ -2,6 +2,10 @@ package io.taffrail.gateway.rest.peer;
 
 import io.taffrail.gateway.access.CallerProofs;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.io.IOException;
@@ -10,7 +14,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
@@ -109,6 +115,37 @@ public final class PeerClient implements AutoCloseable {
             return client.send(
                     HttpRequest.newBuilder(request, (_, _) -> true).uri(plain).build(), body);
         }
+    }
+
+    /**
+     * Forwards a request without a body, and copies the response.
+     *
+     * @param role why only that gateway can respond, such as "it delivers the webhook"
+     */
+    public void relay(HttpCall call, NodeImage peer, Duration timeout, String role)
+            throws IOException, InterruptedException {
+        String query = call.request().getQueryString();
+        HttpRequest request =
+                request(call, peer, call.path() + (query == null ? "" : "?" + query), timeout)
+                        .method(call.method(), BodyPublishers.noBody())
+                        .build();
+        HttpResponse<byte[]> response;
+        try {
+            response = send(request, BodyHandlers.ofByteArray());
+        } catch (IOException e) {
+            throw new ProblemException(
+                    Problem.of(
+                            new Rejection(
+                                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                                    "%s, and %s: retry".formatted(describe(peer, e), role))));
+        }
+        call.response().setStatus(response.statusCode());
+        for (String name : List.of("Content-Type", "Retry-After")) {
+            response.headers()
+                    .firstValue(name)
+                    .ifPresent(value -> call.response().setHeader(name, value));
+        }
+        call.response().getOutputStream().write(response.body());
     }
 
     /** Such as "gateway 1001 did not respond in time". */

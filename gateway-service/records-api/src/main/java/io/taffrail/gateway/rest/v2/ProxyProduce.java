@@ -193,6 +193,10 @@ public final class ProxyProduce {
             var fields = new JsonObject(body, at.start(), at.end());
             NewRecord record =
                     RecordEnvelope.read(fields, form.format(), form.format(), form.nowMs());
+            if (record.delay() != null) {
+                throw new RecordEnvelope.Malformed(
+                        "this endpoint does not schedule records: use POST /topics/{topic}/records?mode=record");
+            }
             record = form.format().needsSchema() ? form.schemas().encode(record, index) : record;
             return form.partition() < 0 ? record : record.withPartition(form.partition());
         } catch (RecordEnvelope.Malformed e) {

@@ -1,19 +1,13 @@
 package io.taffrail.gateway.rest.webhook;
 
 import io.taffrail.gateway.http.HttpCall;
-import io.taffrail.gateway.http.Problem;
-import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.rest.peer.PathSegment;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.kernel.access.Webhook;
-import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
@@ -58,33 +52,7 @@ final class WebhookOwners {
         if (owner == null) {
             return false;
         }
-        String query = call.request().getQueryString();
-        HttpRequest request =
-                peers.request(
-                                call,
-                                owner,
-                                call.path() + (query == null ? "" : "?" + query),
-                                TIMEOUT)
-                        .method(call.method(), BodyPublishers.noBody())
-                        .build();
-        HttpResponse<byte[]> response;
-        try {
-            response = peers.send(request, BodyHandlers.ofByteArray());
-        } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.of(
-                            new Rejection(
-                                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                                    "%s, and it delivers %s: retry"
-                                            .formatted(PeerClient.describe(owner, e), id))));
-        }
-        call.response().setStatus(response.statusCode());
-        for (String name : List.of("Content-Type", "Retry-After")) {
-            response.headers()
-                    .firstValue(name)
-                    .ifPresent(value -> call.response().setHeader(name, value));
-        }
-        call.response().getOutputStream().write(response.body());
+        peers.relay(call, owner, TIMEOUT, "it delivers " + id);
         return true;
     }
 

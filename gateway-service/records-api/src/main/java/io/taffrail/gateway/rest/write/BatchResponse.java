@@ -5,9 +5,11 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.produce.Delay;
 import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The response to a produce request with many records. */
 final class BatchResponse {
@@ -15,7 +17,10 @@ final class BatchResponse {
 
     static void send(HttpCall call, Outcomes outcomes, Set<String> warnings) throws IOException {
         try (outcomes) {
-            int okStatus = ProduceRequest.acks(call) == ProduceAcks.NONE ? 202 : 200;
+            int okStatus =
+                    outcomes.hasScheduled() || ProduceRequest.acks(call) == ProduceAcks.NONE
+                            ? 202
+                            : 200;
             if (ProduceRequest.isAsync(call) && outcomes.rejectedCount() == 0) {
                 call.empty(call.flag("async") ? 204 : 202);
             } else if (outcomes.rejectedCount() == 0
@@ -44,17 +49,34 @@ final class BatchResponse {
         JsonBytes out = response.part();
         var time = new IsoTime();
         out.ascii("{\"results\":[");
-        outcomes.forEach((index, partition, offset, timestampMs, rejection) -> {
-            out.ascii(index == 0 ? "{" : ",{");
-            if (rejection != null) {
-                out.ascii("\"error\":");
-                Problem.of(rejection).appendError(out);
-            } else {
-                RecordPosition.append(out, partition, offset, timestampMs, time);
-            }
-            out.raw((byte) '}');
-            response.sendIfFull();
-        });
+        outcomes.forEach(
+                new Outcomes.Visitor() {
+                    @Override
+                    public void scheduled(int index, String id, long dueMs) throws IOException {
+                        Delay.appendResult(out.ascii(index == 0 ? "{" : ",{"), id, dueMs, time);
+                        out.raw((byte) '}');
+                        response.sendIfFull();
+                    }
+
+                    @Override
+                    public void visit(
+                            int index,
+                            int partition,
+                            long offset,
+                            long timestampMs,
+                            @Nullable Rejection rejection)
+                            throws IOException {
+                        out.ascii(index == 0 ? "{" : ",{");
+                        if (rejection != null) {
+                            out.ascii("\"error\":");
+                            Problem.of(rejection).appendError(out);
+                        } else {
+                            RecordPosition.append(out, partition, offset, timestampMs, time);
+                        }
+                        out.raw((byte) '}');
+                        response.sendIfFull();
+                    }
+                });
         out.ascii("],\"ok\":").number(outcomes.count() - failed);
         out.ascii(",\"failed\":").number(failed);
         String before = ",\"warnings\":[";

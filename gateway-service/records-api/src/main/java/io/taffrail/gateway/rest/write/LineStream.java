@@ -12,7 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Parses NDJSON of unknown length as it arrives. */
-record LineStream(NdjsonLines lines, int lineBytesMax, Clock clock) implements StreamWriter.Parser {
+record LineStream(NdjsonLines lines, RequestDelays delays, int lineBytesMax, Clock clock)
+        implements StreamWriter.Parser {
 
     /** The buffer of a stream that waits for its client. */
     private static final int IDLE_BYTES = 8 * 1024;
@@ -60,14 +61,9 @@ record LineStream(NdjsonLines lines, int lineBytesMax, Clock clock) implements S
         int from = 0;
         while (from < end && out.isOpen()) {
             List<NewRecord> records = new ArrayList<>();
-            from =
-                    lines.read(
-                            buffer,
-                            from,
-                            end,
-                            clock.nowMs(),
-                            records,
-                            RecordSource.PORTION_RECORDS);
+            long nowMs = clock.nowMs();
+            from = lines.read(buffer, from, end, nowMs, records, RecordSource.PORTION_RECORDS);
+            records.replaceAll(record -> delays.apply(record, nowMs));
             out.send(records);
             Problem problem = lines.takeProblem();
             if (problem != null) {

@@ -3,15 +3,18 @@ package io.taffrail.gateway.rest.write;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
+import io.taffrail.gateway.produce.Delay;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,11 @@ public final class Outcomes implements AutoCloseable {
      * timestamp.
      */
     private static final int ENTRY_BYTES = 4 + 4 + 8 + 8;
+
+    /**
+     * In place of a partition. The entry has the length of the id that follows it, and the time.
+     */
+    private static final int SCHEDULED = Integer.MIN_VALUE;
 
     /** For all different errors of a request, which stay on the heap until the response is sent. */
     private static final int MESSAGE_CHARS_MAX = 256 * 1024;
@@ -41,6 +49,7 @@ public final class Outcomes implements AutoCloseable {
 
     private int count;
     private int rejectedCount;
+    private boolean hasScheduled;
     private int messageChars;
     private @Nullable Rejection lastRejection;
 
@@ -60,6 +69,11 @@ public final class Outcomes implements AutoCloseable {
                 long timestampMs,
                 @Nullable Rejection rejection)
                 throws IOException;
+
+        /** Receives a record that is delivered later, in a format that can have those. */
+        default void scheduled(int index, String id, long dueMs) throws IOException {
+            throw new IllegalStateException("this format has no scheduled records");
+        }
     }
 
     Outcomes(RequestMemory memory) {
@@ -71,6 +85,8 @@ public final class Outcomes implements AutoCloseable {
             Rejection rejection = deliveries.rejection(i);
             if (rejection != null) {
                 addRejected(1, rejection);
+            } else if (records.get(i).delay() instanceof Delay delay) {
+                add(delay);
             } else {
                 long timestamp = deliveries.timestampMs(i, records.get(i));
                 add(deliveries.partition(i), deliveries.offset(i), timestamp);
@@ -78,10 +94,28 @@ public final class Outcomes implements AutoCloseable {
         }
     }
 
-    void add(RecordPositions positions) {
+    void add(RecordPositions positions, IntFunction<@Nullable Delay> delays) {
         for (int i = 0; i < positions.count(); i++) {
-            add(positions.partition(i), positions.offset(i), positions.timestampMs(i));
+            if (delays.apply(i) instanceof Delay delay) {
+                add(delay.acceptedAt(positions.timestampMs(i)));
+            } else {
+                add(positions.partition(i), positions.offset(i), positions.timestampMs(i));
+            }
         }
+    }
+
+    private void add(Delay delay) {
+        store();
+        byte[] id = delay.id().getBytes(StandardCharsets.UTF_8);
+        entry.clear().putInt(SCHEDULED).putInt(id.length).putLong(-1).putLong(delay.dueMs());
+        entries.append(entry.array(), 0, ENTRY_BYTES);
+        entries.append(id, 0, id.length);
+        hasScheduled = true;
+        count++;
+    }
+
+    boolean hasScheduled() {
+        return hasScheduled;
     }
 
     void addRejected(int recordCount, Rejection rejection) {
@@ -167,6 +201,13 @@ public final class Outcomes implements AutoCloseable {
             int length = entry.getInt();
             long offset = entry.getLong();
             long timestamp = entry.getLong();
+            if (partition == SCHEDULED) {
+                byte[] id = new byte[length];
+                entries.copy(at + ENTRY_BYTES, id, 0, length);
+                at += length;
+                visitor.scheduled(index++, new String(id, StandardCharsets.UTF_8), timestamp);
+                continue;
+            }
             Rejection rejection = partition < 0 ? rejections.get(-1 - partition) : null;
             for (int i = 0; i < length; i++) {
                 visitor.visit(index++, partition, offsetAt(offset, i), timestamp, rejection);

@@ -15,6 +15,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.origin.ClientAddress;
 import io.taffrail.gateway.produce.BatchingProducer;
+import io.taffrail.gateway.produce.Delay;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
@@ -130,6 +131,7 @@ public final class ProduceEndpoint {
                                 call,
                                 target,
                                 key,
+                                nowMs,
                                 () ->
                                         JsonDocument.values(
                                                 body.bytes(), ProduceRequest.of(call), nowMs));
@@ -230,8 +232,12 @@ public final class ProduceEndpoint {
         single(call, target(call, topicName), tombstone, key);
     }
 
-    private void single(HttpCall call, WriteTarget topic, NewRecord given, @Nullable RequestKey key)
+    private void single(
+            HttpCall call, WriteTarget topic, NewRecord parsed, @Nullable RequestKey key)
             throws IOException, InterruptedException {
+        NewRecord given =
+                RequestDelays.of(call, key, true, parsed.timestampMs())
+                        .apply(parsed, parsed.timestampMs());
         RecordPosition written =
                 pipeline.writeOne(
                         call,
@@ -245,6 +251,10 @@ public final class ProduceEndpoint {
                         !ProduceRequest.isAsync(call));
         if (written == null || ProduceRequest.isAsync(call)) {
             call.empty(call.flag("async") ? 204 : 202);
+            return;
+        }
+        if (given.delay() instanceof Delay delay) {
+            RequestDelays.respond(call, topic.name(), delay.acceptedAt(written.timestampMs()));
             return;
         }
         boolean hasOffset = written.offset() >= 0;
@@ -297,7 +307,12 @@ public final class ProduceEndpoint {
         }
         ProduceAcks acks = ProduceRequest.acks(call);
         ResultTiming timing = ResultTiming.of(call, pipeline.defaultTiming());
-        var parser = new LineStream(NdjsonLines.of(call), bodies.bytesMax(), clock);
+        var parser =
+                new LineStream(
+                        NdjsonLines.of(call),
+                        RequestDelays.of(call, null, false, clock.nowMs()),
+                        bodies.bytesMax(),
+                        clock);
         try (var text = new BufferedInputStream(TextBody.open(call.request()))) {
             if (!asksForStream && isDocument(call, text)) {
                 HeldBytes whole = bodies.holdText(call.request(), text);
@@ -319,10 +334,15 @@ public final class ProduceEndpoint {
             }
             if (!isDocument(call, text.stream())) {
                 return batch(
-                        call, topic, key, () -> new HeldLines(text, NdjsonLines.of(call), nowMs));
+                        call,
+                        topic,
+                        key,
+                        nowMs,
+                        () -> new HeldLines(text, NdjsonLines.of(call), nowMs));
             }
             try (Body body = bodies.elements(text)) {
-                return batch(call, topic, key, () -> JsonDocument.envelopes(body.bytes(), nowMs));
+                return batch(
+                        call, topic, key, nowMs, () -> JsonDocument.envelopes(body.bytes(), nowMs));
             }
         }
     }
@@ -355,7 +375,7 @@ public final class ProduceEndpoint {
             if (key != null) {
                 key.update(text);
             }
-            return batch(call, topic, key, () -> parser.apply(text, nowMs));
+            return batch(call, topic, key, nowMs, () -> parser.apply(text, nowMs));
         }
     }
 
@@ -368,6 +388,7 @@ public final class ProduceEndpoint {
                     call,
                     topic,
                     key,
+                    nowMs,
                     () -> EventRequest.batch(call, body.bytes(), nowMs, isDataOnly(topic)));
         }
     }
@@ -376,11 +397,15 @@ public final class ProduceEndpoint {
             HttpCall call,
             WriteTarget topic,
             @Nullable RequestKey key,
+            long nowMs,
             Supplier<RecordSource> given)
             throws InterruptedException {
+        var delays = RequestDelays.of(call, key, false, nowMs);
         Supplier<RecordSource> records =
                 () -> {
-                    RecordSource encoded = RequestedEncoding.of(call, schemas).encode(given.get());
+                    RecordSource encoded =
+                            RequestedEncoding.of(call, schemas)
+                                    .encode(delays.apply(given.get(), nowMs));
                     if (!encoded.hasNext()) {
                         // An empty batch is valid, so it creates the topic too.
                         topic.get();
@@ -394,6 +419,7 @@ public final class ProduceEndpoint {
                 key,
                 topic,
                 records,
+                delays::delayOf,
                 ProduceRequest.acks(call),
                 !ProduceRequest.isAsync(call));
     }

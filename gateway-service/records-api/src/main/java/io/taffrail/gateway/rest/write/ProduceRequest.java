@@ -82,7 +82,8 @@ public record ProduceRequest(
                 partition,
                 timestampMs == null ? nowMs : timestampMs,
                 DataOrigin.UNSTATED,
-                DataOrigin.JSON);
+                DataOrigin.JSON,
+                null);
     }
 
     /** Marks the record's value as JSON if the request declares that media type. */

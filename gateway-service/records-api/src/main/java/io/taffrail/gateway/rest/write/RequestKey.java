@@ -7,6 +7,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.idempotency.IdempotencyKey;
 import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.produce.Delay;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.records.KeyHash;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +111,7 @@ public final class RequestKey {
             String lower = name.toLowerCase(Locale.ROOT);
             boolean isOfRecord =
                     lower.startsWith("ce-")
+                            || Delay.Names.HEADERS.contains(lower)
                             || lower.startsWith("kafka-") && !lower.equals(CLIENT_ID);
             if (isOfRecord) {
                 headers.put(lower, Collections.list(call.request().getHeaders(name)));
@@ -187,6 +190,12 @@ public final class RequestKey {
                 new IdempotencyKey(
                         key(caller, scope, caller.scope()), IdempotencyKey.hash(withTopics)),
                 new IdempotencyKey(key(caller, "", null), request));
+    }
+
+    /** The same for each retry of the request, and for no other caller or key. */
+    UUID seed(HttpCall call) {
+        KeyHash hash = key(call.caller(), "seed " + call.path(), call.caller().scope());
+        return new UUID(hash.high(), hash.low());
     }
 
     private KeyHash key(CallerAccess caller, String scope, @Nullable TokenScope token) {

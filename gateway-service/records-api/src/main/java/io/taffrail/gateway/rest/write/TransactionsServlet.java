@@ -49,6 +49,7 @@ public final class TransactionsServlet extends RouteServlet {
             AtomicWrite requested = read(body.bytes());
             if (key != null) {
                 key.update(body.bytes());
+                requested = RequestDelays.seeded(call, key, requested);
             }
             RecordPositions positions = pipeline.transact(call, key, requested);
             var out = new JsonBytes(64 + 96 * positions.count());

@@ -15,6 +15,7 @@ import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.BatchingProducer;
+import io.taffrail.gateway.produce.Delay;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
@@ -31,6 +32,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -185,6 +187,23 @@ public final class WritePipeline {
             ProduceAcks acks,
             boolean isAwaited)
             throws InterruptedException {
+        return write(call, key, topic, given, _ -> null, acks, isAwaited);
+    }
+
+    /**
+     * The same for a format whose records can be scheduled.
+     *
+     * @param delays of the records by their index, for a request with a key
+     */
+    Outcomes write(
+            HttpCall call,
+            @Nullable RequestKey key,
+            WriteTarget topic,
+            Supplier<RecordSource> given,
+            IntFunction<@Nullable Delay> delays,
+            ProduceAcks acks,
+            boolean isAwaited)
+            throws InterruptedException {
         TraceContext trace = RequestHeaders.trace(call);
         Supplier<RecordSource> body =
                 trace == null ? given : () -> given.get().map(2, trace::addTo);
@@ -192,7 +211,7 @@ public final class WritePipeline {
         boolean isDone = false;
         try {
             if (key != null) {
-                outcomes.add(readAndWriteOnce(call, key, topic, body));
+                outcomes.add(readAndWriteOnce(call, key, topic, body), delays);
             } else {
                 RecordSource records = body.get();
                 if (!sendIfShort(call.caller(), records, topic, acks, isAwaited, outcomes)) {
@@ -228,7 +247,7 @@ public final class WritePipeline {
                 announcedBytes >= 0 && announcedBytes <= SMALL_BYTES
                         ? null
                         : streams.enterRequest()) {
-            int okStatus = acks == ProduceAcks.NONE ? 202 : 200;
+            int okStatus = acks == ProduceAcks.NONE || RequestDelays.areIn(call) ? 202 : 200;
             var body = new WatchedBody(text);
             new Upload(call, body, timing, okStatus, format, streams.spool())
                     .run(reports -> {

@@ -1,41 +1,39 @@
-package io.taffrail.gateway.idempotency;
+package io.taffrail.gateway.keys;
 
-import io.taffrail.gateway.keys.IndexSpace;
-
-/** Counts the keys of all tables, and their memory. Written on the loop; any thread may read. */
-final class KeyMemory {
+/** Counts the keys of several indexes, and their memory. One thread writes; any may read. */
+public final class KeyMemory {
 
     private final IndexSpace space;
     private volatile long takenBytes;
     private volatile long keyCount;
 
-    KeyMemory(IndexSpace space) {
+    public KeyMemory(IndexSpace space) {
         this.space = space;
     }
 
-    IndexSpace space() {
+    public IndexSpace space() {
         return space;
     }
 
-    long bytesMax() {
+    public long bytesMax() {
         return space.bytesMax();
     }
 
-    long takenBytes() {
+    public long takenBytes() {
         return takenBytes;
     }
 
-    boolean has(long bytes) {
+    public boolean has(long bytes) {
         return takenBytes + bytes <= bytesMax();
     }
 
-    long keyCount() {
+    public long keyCount() {
         return keyCount;
     }
 
     /** May exceed the limit, because the memory is already allocated. */
     @SuppressWarnings("NonAtomicOperationOnVolatileField") // Only one thread writes.
-    void add(long bytes, long keys) {
+    public void add(long bytes, long keys) {
         takenBytes += bytes;
         keyCount += keys;
     }

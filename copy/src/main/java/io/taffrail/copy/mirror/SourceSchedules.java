@@ -1,0 +1,110 @@
+package io.taffrail.copy.mirror;
+
+import io.taffrail.copy.kafka.Administration;
+import io.taffrail.copy.kafka.PublicCluster.Layout;
+import io.taffrail.copy.kafka.PublicCluster.Setting;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.kernel.config.ScheduleConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.ScheduleTopics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Pauses the source's schedules for a promotion, so that only the target delivers their records.
+ * Closing it resumes them, unless they were handed over.
+ */
+final class SourceSchedules implements AutoCloseable {
+
+    /** Gateways learn of the pause, and end the transactions that they have begun. */
+    private static final long SETTLE_MS = 2_000;
+
+    private final Clusters clusters;
+    private final List<String> paused = new ArrayList<>();
+
+    SourceSchedules(Clusters clusters) {
+        this.clusters = clusters;
+    }
+
+    /** Returns a sentence for each schedule that it could not pause. */
+    List<String> pause(List<MirroredTopic> topics) {
+        Layout source = clusters.source().layout();
+        List<String> schedules =
+                topics.stream()
+                        .filter(topic ->
+                                ScheduleTopics.is(topic.image()) && topic.in(source) != null)
+                        .map(MirroredTopic::name)
+                        .toList();
+        if (schedules.isEmpty()) {
+            return List.of();
+        }
+        List<String> problems = new ArrayList<>();
+        var settings =
+                clusters.source()
+                        .retry(
+                                "read the settings of the schedules",
+                                () -> clusters.source().settings(schedules));
+        for (String schedule : schedules) {
+            var described = settings.get(schedule);
+            if (described != null
+                    && !described.hasFailed()
+                    && described.value().get(ScheduleConfigs.PAUSED) instanceof Setting setting
+                    && Boolean.parseBoolean(setting.value())) {
+                continue;
+            }
+            // A request that fails can still have taken effect.
+            paused.add(schedule);
+            try {
+                set(schedule, true);
+            } catch (CopyException e) {
+                problems.add(
+                        "Both clusters would deliver the pending records of topic %s. Set %s=true on %s in the source: %s"
+                                .formatted(
+                                        ScheduleTopics.targetOf(schedule),
+                                        ScheduleConfigs.PAUSED,
+                                        schedule,
+                                        e.getMessage()));
+            }
+        }
+        if (!paused.isEmpty()) {
+            clusters.run().sleep(SETTLE_MS);
+        }
+        return problems;
+    }
+
+    private void set(String schedule, boolean isPaused) {
+        new Administration(clusters.primary().router())
+                .configure(
+                        ConfigResource.topic(schedule),
+                        isPaused ? Map.of(ScheduleConfigs.PAUSED, "true") : Map.of(),
+                        isPaused ? Set.of() : Set.of(ScheduleConfigs.PAUSED));
+    }
+
+    /** From now on, the target may deliver the records. */
+    void handOver() {
+        if (!paused.isEmpty()) {
+            clusters.notes()
+                    .add(
+                            "These schedules stay paused in the source, because the target delivers their records: %s."
+                                    .formatted(String.join(", ", paused)));
+        }
+        paused.clear();
+    }
+
+    @Override
+    public void close() {
+        for (String schedule : paused) {
+            try {
+                set(schedule, false);
+            } catch (CopyException e) {
+                clusters.notes()
+                        .add(
+                                "Schedule %s may still be paused in the source. To resume it, set its %s=false: %s"
+                                        .formatted(
+                                                schedule, ScheduleConfigs.PAUSED, e.getMessage()));
+            }
+        }
+    }
+}

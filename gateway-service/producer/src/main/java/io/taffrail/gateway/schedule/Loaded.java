@@ -1,0 +1,13 @@
+package io.taffrail.gateway.schedule;
+
+import io.taffrail.protocol.records.ScheduledRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pending record with its content.
+ *
+ * @param record null if it describes no delivery
+ * @param error why it cannot be delivered, as far as that is known
+ */
+public record Loaded(
+        Entry entry, byte[] id, @Nullable ScheduledRecord record, @Nullable String error) {}

@@ -1,0 +1,471 @@
+package io.taffrail.gateway.schedule;
+
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.schedule.Entry.State;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.gateway.transaction.ClaimingProducer;
+import io.taffrail.gateway.transaction.ClaimingProducer.Failure;
+import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ScheduleTopics;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.protocol.records.ScheduledRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Releases and cancels the records of one schedule, one transaction at a time. A transaction first
+ * writes their tombstones, and continues only if the log before those has not changed the records.
+ * Of two owners, or an owner and a producer, the earlier in the log therefore wins.
+ */
+final class Releases {
+
+    private static final Backoff BACKOFF = new Backoff(10, 1_000);
+    private static final int GROUP_RECORDS_MAX = 8_192;
+
+    /** Records that become due within this time share a transaction. */
+    private static final long LINGER_MS = 25;
+
+    /** The wall clock can step, so it is read at least this often. */
+    private static final long POLL_MS = 1_000;
+
+    private static final long HELD_POLL_MS = 100;
+
+    /** How long a transaction waits for an earlier one of another producer. */
+    private static final long CLAIM_WAIT_MS = 2_000;
+
+    /** After a much longer pause, compaction could have removed a record and its tombstone. */
+    private static final long READ_VALID_MS = 60_000;
+
+    private static final long CATCH_UP_MS = 5_000;
+
+    private static final Rejection CHANGED =
+            new Rejection(
+                    ErrorCode.REQUEST_TIMED_OUT, "the records changed while they were released");
+
+    private static final Rejection BEHIND =
+            new Rejection(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "the schedule cannot be read to its end: check that its partition has a leader, and end the open transactions that write to it");
+
+    private final SchedulePorts ports;
+    private final TopicImage schedule;
+    private final String topic;
+    private final TopicPartition partition;
+    private final DueIndex index;
+    private final ScheduleLog log;
+    private final Cancellations cancellations;
+    private final Turns turns;
+    private final Consumer<String> onBroken;
+    private final ClaimingProducer producer;
+    private final TargetPartitions targets;
+    private final Retries retries;
+
+    private boolean isBusy;
+    private boolean isClosed;
+
+    /** Whether the index shows the outcome of the last transaction, or of the previous owner's. */
+    private boolean isCaughtUp;
+
+    /** Cancellations, due records and retries take turns. */
+    private int round;
+
+    /** After a conflict, records from this offset wait, so that a busy id starves no other. */
+    private long settledOffset = Long.MAX_VALUE;
+
+    private long notBeforeMs = Long.MIN_VALUE;
+    private long wakeMs = Long.MAX_VALUE;
+    private Loop.@Nullable Timer wakeUp;
+    private int failures;
+    private @Nullable String problem;
+
+    /**
+     * @param onBroken receives the reason why the index has to be rebuilt
+     */
+    Releases(
+            SchedulePorts ports,
+            TopicImage schedule,
+            DueIndex index,
+            ScheduleLog log,
+            Cancellations cancellations,
+            Turns turns,
+            Consumer<String> onBroken) {
+        this.ports = ports;
+        this.schedule = schedule;
+        this.topic = ScheduleTopics.targetOf(schedule.name());
+        this.partition = new TopicPartition(schedule.name(), 0);
+        this.index = index;
+        this.log = log;
+        this.cancellations = cancellations;
+        this.turns = turns;
+        this.onBroken = onBroken;
+        this.producer =
+                new ClaimingProducer(
+                        ports.transactions(), ScheduleTopics.transactionalId(topic), partition);
+        this.targets = new TargetPartitions(topic, ports.transactions().isUnwritable());
+        this.retries = new Retries(index);
+    }
+
+    /** Why the last step failed, or null. */
+    @Nullable String problem() {
+        return problem;
+    }
+
+    /** Why the record is held or has failed; null if it is waiting. */
+    @Nullable String errorOf(Loaded loaded) {
+        TopicImage target = ports.topics().image().topic(topic);
+        ScheduledRecord record = loaded.record();
+        if (record == null || target == null || loaded.entry().state() == State.WAITING) {
+            return loaded.error();
+        }
+        if (record.violation(ports.topics().requirementsOf(target))
+                instanceof Rejection violation) {
+            return "the record " + violation.message();
+        }
+        return loaded.entry().state() == State.HELD
+                ? targets.reason(record, target.partitions().size())
+                : retries.reason(loaded.entry());
+    }
+
+    /** The topic's settings or partitions have changed. */
+    void onTopicChanged() {
+        retries.retryAll(stopwatchMs());
+        advance();
+    }
+
+    void close() {
+        isClosed = true;
+    }
+
+    private long stopwatchMs() {
+        return ports.clock().stopwatchMs();
+    }
+
+    /** Starts the next step, unless one is in progress. */
+    void advance() {
+        if (isBusy || isClosed) {
+            return;
+        }
+        if (stopwatchMs() < notBeforeMs) {
+            wakeIn(notBeforeMs - stopwatchMs());
+        } else if (ReleaseRules.writeRejection(ports.topics().image(), topic) != null) {
+            wakeIn(POLL_MS);
+        } else if (!producer.isReady()) {
+            isBusy = true;
+            producer.initialize(this::endStep);
+        } else if (!isCaughtUp) {
+            catchUp();
+        } else {
+            chooseWork();
+        }
+    }
+
+    private void catchUp() {
+        isBusy = true;
+        log.awaitEnd(
+                CATCH_UP_MS,
+                isReached -> {
+                    isCaughtUp = isReached;
+                    endStep(isReached ? null : BEHIND);
+                });
+    }
+
+    private void endStep(@Nullable Rejection failure) {
+        isBusy = false;
+        if (failure != null) {
+            problem = failure.message();
+            notBeforeMs = stopwatchMs() + BACKOFF.delayMs(++failures);
+        }
+        // Not directly: a step can end at once, and so can the next.
+        ports.loop().execute(this::advance);
+    }
+
+    private void chooseWork() {
+        boolean mayRelease = ReleaseRules.obstacle(ports.topics().image(), topic) == null;
+        if (mayRelease && targets.reopen(stopwatchMs())) {
+            index.releaseHeld();
+        }
+        Entry first = mayRelease ? index.first() : null;
+        long untilDueMs = first == null ? POLL_MS : first.dueMs() - ports.clock().nowMs();
+        for (int i = 0; i < 3; i++) {
+            round = (round + 1) % 3;
+            if (round == 0 && !cancellations.isEmpty()) {
+                cancel(cancellations.next());
+                return;
+            }
+            if ((round == 1 && untilDueMs <= 0)
+                    || (round == 2 && mayRelease && retries.isDue(stopwatchMs()))) {
+                boolean isRetry = round == 2;
+                isBusy = true;
+                turns.begin(() -> read(isRetry));
+                return;
+            }
+        }
+        problem = null;
+        wakeIn(Math.min(untilDueMs, targets.isHolding() ? HELD_POLL_MS : POLL_MS));
+    }
+
+    private void wakeIn(long delayMs) {
+        long atMs = stopwatchMs() + delayMs;
+        if (atMs < wakeMs) {
+            if (wakeUp != null) {
+                wakeUp.cancel();
+            }
+            wakeMs = atMs;
+            wakeUp =
+                    ports.loop()
+                            .schedule(
+                                    delayMs,
+                                    () -> {
+                                        wakeMs = Long.MAX_VALUE;
+                                        advance();
+                                    });
+        }
+    }
+
+    private void cancel(List<Cancellations.Request> group) {
+        isBusy = true;
+        long nowMs = ports.clock().nowMs();
+        List<NewRecord> tombstones =
+                group.stream()
+                        .map(request ->
+                                new NewRecord(
+                                        request.id(),
+                                        null,
+                                        ScheduledRecord.cancellationHeaders(),
+                                        0,
+                                        nowMs))
+                        .toList();
+        var claim =
+                new Tombstones(
+                        tombstones,
+                        () ->
+                                group.stream()
+                                        .allMatch(request -> index.find(request.key()) != null));
+        producer.run(claim, new AtomicWrite(List.of(), Map.of()), this::endTransaction);
+    }
+
+    private void read(boolean isRetry) {
+        long readMs = stopwatchMs();
+        List<Entry> entries = isClosed ? List.of() : isRetry ? retries.next(readMs) : due();
+        EntryReader.read(
+                ports.reader(),
+                ports.loop(),
+                partition,
+                entries,
+                result ->
+                        result.accept(
+                                read -> {
+                                    read.gone().stream()
+                                            .filter(index::has)
+                                            .forEach(entry -> index.remove(entry.key()));
+                                    if (isRetry) {
+                                        retries.putBack(read.unread());
+                                    }
+                                    boolean isAll =
+                                            !isRetry
+                                                    && read.unread().isEmpty()
+                                                    && index.due(
+                                                                            ports.clock().nowMs(),
+                                                                            entries.size() + 1)
+                                                                    .size()
+                                                            <= entries.size();
+                                    notBeforeMs = isAll ? readMs + LINGER_MS : readMs;
+                                    release(read.records(), isRetry, readMs);
+                                },
+                                why -> {
+                                    turns.end();
+                                    if (isRetry) {
+                                        retries.putBack(entries);
+                                    }
+                                    if (why.reason() == ErrorCode.OFFSET_OUT_OF_RANGE) {
+                                        onBroken.accept(why.message());
+                                    }
+                                    endStep(why);
+                                }));
+    }
+
+    private List<Entry> due() {
+        List<Entry> due = index.due(ports.clock().nowMs(), GROUP_RECORDS_MAX);
+        List<Entry> settled = due.stream().filter(entry -> entry.offset() < settledOffset).toList();
+        return settled.isEmpty() ? due : settled;
+    }
+
+    /** A record on its way to a partition of the topic. */
+    private record Move(Entry entry, byte[] id, NewRecord copy) {}
+
+    private void release(List<Loaded> records, boolean isRetry, long readMs) {
+        long nowMs = ports.clock().nowMs();
+        List<Move> moves = route(records, nowMs);
+        if (moves.isEmpty()) {
+            turns.end();
+            endStep(null);
+            return;
+        }
+        long position = log.position();
+        var claim =
+                new Tombstones(
+                        moves.stream()
+                                .map(move -> new NewRecord(move.id(), null, List.of(), 0, nowMs))
+                                .toList(),
+                        () ->
+                                stopwatchMs() - readMs < READ_VALID_MS
+                                        && areUnchanged(moves)
+                                        && ReleaseRules.obstacle(ports.topics().image(), topic)
+                                                == null);
+        producer.run(
+                claim,
+                AtomicWrite.of(topic, moves.stream().map(Move::copy).toList()),
+                failure -> {
+                    turns.end();
+                    if (failure == null) {
+                        onDelivered(moves);
+                    } else if (failure.why().equals(CHANGED)) {
+                        settledOffset = Math.min(settledOffset, position);
+                    }
+                    endTransaction(
+                            failure == null || isClosed ? failure : blame(moves, isRetry, failure),
+                            failure == null);
+                });
+    }
+
+    private boolean areUnchanged(List<Move> moves) {
+        return moves.stream().allMatch(move -> index.has(move.entry()));
+    }
+
+    /** Sets aside the records that cannot be delivered now. */
+    private List<Move> route(List<Loaded> records, long nowMs) {
+        TopicImage target = ports.topics().image().topic(topic);
+        if (target == null || isClosed) {
+            return List.of();
+        }
+        ScheduledRecord.Target requirements = ports.topics().requirementsOf(target);
+        long stopwatchMs = stopwatchMs();
+        int forKeyless = targets.nextForKeyless(requirements.partitions(), stopwatchMs);
+        Map<Integer, Boolean> held = new HashMap<>();
+        List<Move> moves = new ArrayList<>();
+        for (Loaded loaded : records) {
+            ScheduledRecord record = loaded.record();
+            if (record == null || record.violation(requirements) != null) {
+                retries.fail(loaded.entry(), stopwatchMs);
+                continue;
+            }
+            int to = TargetPartitions.of(record, requirements.partitions(), forKeyless);
+            if (isEarly(record, nowMs)) {
+                index.move(loaded.entry(), State.WAITING);
+            } else if (held.computeIfAbsent(to, _ -> targets.holds(to, stopwatchMs))) {
+                index.move(loaded.entry(), State.HELD);
+            } else if (index.has(loaded.entry())) {
+                moves.add(
+                        new Move(
+                                loaded.entry(),
+                                loaded.id(),
+                                new NewRecord(
+                                        record.key(),
+                                        record.value(),
+                                        record.deliveredHeaders(),
+                                        to,
+                                        nowMs)));
+            }
+        }
+        return moves;
+    }
+
+    /** The clock can have been set back since the record was due. */
+    private static boolean isEarly(ScheduledRecord record, long nowMs) {
+        return record.dueMs() > nowMs;
+    }
+
+    private void onDelivered(List<Move> moves) {
+        settledOffset = Long.MAX_VALUE;
+        long nowMs = ports.clock().nowMs();
+        for (Move move : moves) {
+            targets.onWritten(move.copy().partition());
+            ports.onDelivered().accept(Math.max(0, nowMs - move.entry().dueMs()));
+        }
+    }
+
+    /** Returns null if only some records are the cause, so that the others need not wait. */
+    private @Nullable Failure blame(List<Move> moves, boolean isRetry, Failure failure) {
+        int number =
+                failure.isOf(topic) ? Objects.requireNonNull(failure.partition()).partition() : -1;
+        boolean isRejected = number >= 0 && failure.isFinal();
+        Map<Boolean, List<Entry>> byBlame =
+                moves.stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        move -> isRejected && move.copy().partition() == number,
+                                        Collectors.mapping(Move::entry, Collectors.toList())));
+        if (isRetry) {
+            retries.putBack(byBlame.getOrDefault(false, List.of()));
+        }
+        if (isRejected) {
+            retries.reject(
+                    byBlame.getOrDefault(true, List.of()),
+                    isRetry,
+                    failure.why().message(),
+                    stopwatchMs());
+        } else if (number >= 0) {
+            targets.onFailure(number, failure.why().message(), stopwatchMs());
+        }
+        return number >= 0 ? null : failure;
+    }
+
+    private void endTransaction(@Nullable Failure failure) {
+        endTransaction(failure, failure == null);
+    }
+
+    private void endTransaction(@Nullable Failure failure, boolean isCommitted) {
+        isCaughtUp = false;
+        if (isCommitted) {
+            failures = 0;
+            problem = null;
+        }
+        endStep(failure == null || failure.why().equals(CHANGED) ? null : failure.why());
+    }
+
+    /** The claim of a transaction. */
+    private final class Tombstones implements ClaimingProducer.Claim {
+        private final List<NewRecord> records;
+        private final BooleanSupplier isValid;
+
+        /**
+         * @param isValid evaluated when the index has everything before the tombstones
+         */
+        Tombstones(List<NewRecord> records, BooleanSupplier isValid) {
+            this.records = records;
+            this.isValid = isValid;
+        }
+
+        @Override
+        public List<NewRecord> records() {
+            return records;
+        }
+
+        @Override
+        public void check(long firstOffset, Consumer<@Nullable Rejection> onObjection) {
+            log.await(
+                    firstOffset,
+                    CLAIM_WAIT_MS,
+                    isReached ->
+                            onObjection.accept(
+                                    !isReached ? BEHIND : isValid.getAsBoolean() ? null : CHANGED));
+        }
+
+        /** Records are sent by name, so they can have reached a topic that was recreated. */
+        @Override
+        public @Nullable Rejection objection() {
+            return ports.topics().image().topic(schedule.id()) == null ? CHANGED : null;
+        }
+    }
+}

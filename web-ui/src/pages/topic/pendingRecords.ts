@@ -1,0 +1,14 @@
+import type { PendingPage } from "../../api/schedule";
+
+const PREVIEW_CHARS = 120;
+
+/** The overdue records follow the failed ones, so the gateway's count identifies them without the browser's clock. */
+export function pendingStates({ records, overdue }: PendingPage): ("pending" | "overdue" | "failed")[] {
+  let left = overdue;
+  return records.map(({ state }) => (state === "pending" && left-- > 0 ? "overdue" : state));
+}
+
+export function preview(data: unknown): string {
+  const text = typeof data === "string" ? data : (JSON.stringify(data ?? null) ?? "");
+  return text.length > PREVIEW_CHARS ? `${text.slice(0, PREVIEW_CHARS)}…` : text;
+}
