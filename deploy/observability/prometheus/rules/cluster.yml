@@ -128,4 +128,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A certificate of {{ $labels.instance }} expires in less than 30 days"
-          description: "New connections fail once it has expired. Replace its files, or run taffrail secure --renew (docs/guides/security.md)."
+          description: "New connections fail once it has expired. Replace its files, or run taffrail secure --renew (docs/guides/certificates.md)."

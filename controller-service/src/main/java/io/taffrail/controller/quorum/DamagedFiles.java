@@ -30,7 +30,7 @@ record DamagedFiles(String description) {
             throw new IOException(
                     description
                             + ", and there is no other controller to copy it from: restore the newest copy of the"
-                            + " directory (docs/guides/recovery.md)",
+                            + " directory (docs/guides/recover-controllers.md)",
                     failure);
         }
         if (failure instanceof IOException io) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
-/** The steps of "Lost controller majority" in docs/guides/recovery.md. */
+/** The steps of "Lost controller majority" in docs/guides/recover-controllers.md. */
 @Tag("slow")
 class LostMajorityTest {
 

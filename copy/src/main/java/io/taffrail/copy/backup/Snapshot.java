@@ -238,7 +238,7 @@ final class Snapshot {
                 });
         if (!cut.busy().isEmpty()) {
             warnings.add(
-                    "The compacted topics %s were being written while their ends were read. If one of them stores positions, such as Kafka Connect's offsets, its application can skip records after a restore. Name the topics that store positions with --position-topics; see docs/guides/backup.md#positions."
+                    "The compacted topics %s were being written while their ends were read. If one of them stores positions, such as Kafka Connect's offsets, its application can skip records after a restore. Name the topics that store positions with --position-topics; see docs/reference/backups.md#positions."
                             .formatted(Names.listed(cut.busy())));
         }
         return new Result(

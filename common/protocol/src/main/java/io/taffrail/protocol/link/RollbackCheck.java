@@ -40,7 +40,7 @@ final class RollbackCheck {
                     String missing = Rollback.between(known, current);
                     if (missing != null) {
                         onOlder.accept(
-                                "The controller's metadata is older than this node's: it lacks %s. Restore the newest copy of the controller's directory, then restart this node (docs/guides/recovery.md)."
+                                "The controller's metadata is older than this node's: it lacks %s. Restore the newest copy of the controller's directory, then restart this node (docs/guides/recover-controllers.md)."
                                         .formatted(missing));
                     } else if (current.appliedIndex() < known.appliedIndex()) {
                         // Nothing is lost, but the node would skip the next entries. Each attempt

@@ -52,7 +52,7 @@ final class TieringFindings {
                             "shares its objects with a copy of this cluster",
                             status.rival(),
                             "The bucket keeps growing",
-                            "See \"Copies of a cluster\" in docs/guides/tiered-storage.md."));
+                            "See \"Copies of a cluster\" in docs/guides/recover-tiered-storage.md."));
         }
         return found;
     }
