@@ -131,7 +131,7 @@ public final class TierConfigs {
                         BOOLEAN,
                         false,
                         any(),
-                        "Confirms that a replicated topic was never compacted. Enabling remote.storage.enable asks for it if the topic is older than taffrail.rules level 9.")
+                        "Confirms that a replicated topic was never compacted. Enabling remote.storage.enable requires it if the topic was created before the upgrade to 0.3.0 was finalized.")
                 .with(
                         LOCAL_RETENTION_BYTES,
                         LONG,
