@@ -11,8 +11,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class ContentsTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]+)[^)\\s]*\\)");
 
     @TempDir Path root;
 
@@ -55,7 +52,6 @@ class ContentsTest {
         assertThat(home.resolve("observability/grafana/dashboards"))
                 .isDirectoryContaining("glob:**.json");
         assertThat(manual.resolve("OVERVIEW.md")).content().contains("## Quick start");
-        List<String> broken = new ArrayList<>();
         try (Stream<Path> files = Files.walk(root).skip(1)) {
             for (Path file : files.filter(each -> !Files.isSymbolicLink(each)).toList()) {
                 assertThat(
@@ -64,21 +60,9 @@ class ContentsTest {
                                                 file, LinkOption.NOFOLLOW_LINKS)))
                         .as("%s", file)
                         .isIn("rwxr-xr-x", Files.isDirectory(file) ? "" : "rw-r--r--");
-                if (file.toString().endsWith(".md")) {
-                    brokenLinks(file)
-                            .forEach(link -> broken.add(root.relativize(file) + ": " + link));
-                }
             }
         }
-        assertThat(broken).isEmpty();
-    }
-
-    /** DocumentationLinksTest checks the anchors. */
-    private static Stream<String> brokenLinks(Path page) throws IOException {
-        return LINK.matcher(Files.readString(page).replaceAll("(?s)```.*?```", ""))
-                .results()
-                .map(link -> link.group(1))
-                .filter(link -> !Files.exists(page.resolveSibling(link)));
+        assertThat(PackagedManualTest.brokenLinks(root)).isEmpty();
     }
 
     @Test

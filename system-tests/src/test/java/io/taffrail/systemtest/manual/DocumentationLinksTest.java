@@ -116,6 +116,16 @@ class DocumentationLinksTest {
                 .containsExactlyInAnyOrderElementsOf(run);
     }
 
+    @Test
+    void everyGuideHasAtMost1200Words() {
+        assertThat(pages().filter(page -> page.startsWith(DOCS.resolve("guides"))))
+                .isNotEmpty()
+                .allSatisfy(page ->
+                        assertThat(Manual.read(page).strip().split("\\s+").length)
+                                .as("the words of %s", ROOT.relativize(page))
+                                .isLessThanOrEqualTo(1_200));
+    }
+
     private static Stream<Path> pages() {
         return FILES.stream().filter(file -> file.toString().endsWith(".md"));
     }
