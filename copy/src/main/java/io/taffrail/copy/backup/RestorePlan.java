@@ -6,6 +6,7 @@ import io.taffrail.copy.Names;
 import io.taffrail.copy.backup.Manifest.Topic;
 import io.taffrail.copy.kafka.Router.Metadata;
 import io.taffrail.copy.run.CopyException;
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.ConfigKey;
@@ -23,7 +24,9 @@ import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -421,6 +424,20 @@ public final class RestorePlan {
                             + Names.listed(kept)
                             + ".");
         }
+        List<String> omitted =
+                source.access().inbound().values().stream()
+                        .filter(each ->
+                                !isRestored(each.id())
+                                        && !each.equals(
+                                                target.image().access().inbound().get(each.id())))
+                        .map(InboundEndpoint::toString)
+                        .toList();
+        if (!omitted.isEmpty()) {
+            notes.add(
+                    "These are not restored, because their topics are not, or their names are in use: "
+                            + Names.listed(omitted)
+                            + ".");
+        }
         List<String> webhooks = webhooks().map(Webhook.Id::toString).toList();
         if (!webhooks.isEmpty()) {
             notes.add(
@@ -438,10 +455,22 @@ public final class RestorePlan {
         }
     }
 
+    /** The backup's URL and secret must not replace those in use, or open a topic that stays. */
+    private boolean isRestored(InboundEndpoint.Id id) {
+        return !target.image().access().inbound().containsKey(id)
+                && topics.stream().anyMatch(topic -> topic.name().equals(id.topic()));
+    }
+
+    /** An excluded topic keeps its own webhook of that name. */
+    private boolean isKept(Webhook.Id id) {
+        return options.excluded().contains(id.topic())
+                && target.image().access().webhooks().containsKey(id);
+    }
+
     /** A webhook refers to its topic by name, so the target's would send the restored records. */
     private Stream<Webhook.Id> webhooks() {
         return Stream.concat(
-                        source.access().webhooks().keySet().stream(),
+                        source.access().webhooks().keySet().stream().filter(id -> !isKept(id)),
                         target.image().access().webhooks().keySet().stream()
                                 .filter(id ->
                                         topics.stream()
@@ -474,6 +503,8 @@ public final class RestorePlan {
                         first.add(event);
                     }
                 }
+                case InboundChanged changed when !isRestored(changed.id()) -> {}
+                case WebhookChanged changed when isKept(changed.id()) -> {}
                 case AclAdded _, QuotaChanged _ -> first.add(event);
                 case AccessEvent _ -> last.add(event);
                 default -> {}
