@@ -1,5 +1,6 @@
 package io.taffrail.kernel.access;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -22,6 +23,9 @@ public record InboundEndpoint(
 
     public static final int COUNT_MAX = 1_000;
 
+    /** While this setting is true, the endpoint stores nothing, and senders are told to retry. */
+    public static final String PAUSED = "paused";
+
     /** Refers to the topic by name, so that the URL survives a topic that is recreated. */
     public record Id(String topic, String name) implements Comparable<Id> {
 
@@ -40,6 +44,16 @@ public record InboundEndpoint(
     public InboundEndpoint {
         settings = Map.copyOf(settings);
         secrets = List.copyOf(secrets);
+    }
+
+    public boolean isPaused() {
+        return Boolean.parseBoolean(settings.get(PAUSED));
+    }
+
+    public InboundEndpoint withPause(boolean isPaused, UUID newRevision) {
+        Map<String, String> changed = new HashMap<>(settings);
+        changed.compute(PAUSED, (_, _) -> isPaused ? "true" : null);
+        return new InboundEndpoint(id, urlId, newRevision, changed, creator, secrets);
     }
 
     public String path() {

@@ -1,19 +1,27 @@
 package io.taffrail.gateway.rest;
 
 import static io.taffrail.gateway.app.SecuredGateway.ROOT;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.SecuredGateway;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -73,6 +81,8 @@ class InboundTest {
                         "Bearer of-the-sender",
                         "Prefer",
                         "respond-async",
+                        "Origin",
+                        "https://sender.example",
                         "Deliver-After",
                         "1h");
 
@@ -187,6 +197,74 @@ class InboundTest {
     }
 
     @Test
+    void slacksUnsignedCertificateCheckSucceedsAndItsInteractionsHaveAType() throws Exception {
+        var in = create("commands", "{'sender':'slack','secret':'own-secret'}");
+        String body = "payload=%7B%22type%22%3A%22block_actions%22%7D";
+        String time = Long.toString(Instant.now().getEpochSecond());
+
+        assertThat(secured.send("POST", in.path(), "ssl_check=1&token=x").statusCode())
+                .isEqualTo(200);
+        assertThat(secured.send("POST", in.path(), body).statusCode()).isEqualTo(401);
+        secured.send(
+                "POST",
+                in.path(),
+                body,
+                "X-Slack-Request-Timestamp",
+                time,
+                "X-Slack-Signature",
+                "v0=" + in.hmac("v0:" + time + ":" + body));
+
+        assertThat(in.records())
+                .map(each -> each.at("/headers/event-type").asString())
+                .containsExactly("block_actions");
+    }
+
+    @Test
+    void theIdOfACompressedBodyOrOneWithAByteOrderMarkIsFound() throws Exception {
+        var in = create("packed", "{'sender':'url','id_from':'/id'}");
+        String url = in.path() + "?access_token=" + in.secret();
+        var http = new HttpProbe(secured.gateway());
+        var packed = new ByteArrayOutputStream();
+        try (var gzip = new GZIPOutputStream(packed)) {
+            gzip.write("{\"id\":1}".getBytes(UTF_8));
+        }
+
+        http.post(url, packed.toByteArray(), "Content-Encoding", "gzip");
+        http.post(url, "\ufeff{\"id\":1}");
+
+        assertThat(in.records())
+                .map(each -> each.at("/headers/delivery-id").asString())
+                .containsExactly("1");
+    }
+
+    @Test
+    @Tag("slow")
+    void silentClientsGiveWayToASender() throws Exception {
+        var in = create("held", "{'sender':'github'}");
+        List<Socket> silent = new ArrayList<>();
+        try {
+            // Together they announce more than the endpoint's memory.
+            for (int i = 0; i < 64; i++) {
+                silent.add(new Socket("localhost", secured.gateway().port()));
+                silent.getLast()
+                        .getOutputStream()
+                        .write(
+                                "POST %s?a=%%zz HTTP/1.1\r\nHost: localhost\r\nX-Hub-Signature-256: sha256=00\r\nContent-Length: 1048576\r\n\r\nx"
+                                        .formatted(in.path())
+                                        .getBytes(UTF_8));
+            }
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> in.lastResult().path("status").asInt(0) == 408);
+
+            assertThat(in.github("d1", "x".repeat(900_000)).statusCode()).isEqualTo(200);
+        } finally {
+            for (Socket each : silent) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
     void aFormHasAKeyAndAnEventWithoutOneIsStoredWithANote() throws Exception {
         var in = create("form", "{'sender':'github','key_from':'/name'}");
         in.github("d1", "payload=%7B%22name%22%3A%22%C3%A9+a%22%7D");
@@ -195,7 +273,7 @@ class InboundTest {
         assertThat(in.records())
                 .map(each -> each.get("key").asString(""))
                 .containsExactly("é a", "");
-        assertThat(in.lastResult().get("reason").asString()).contains("lacks the key (/name)");
+        assertThat(in.lastResult().get("reason").asString()).contains("no key was found at /name");
     }
 
     @Test

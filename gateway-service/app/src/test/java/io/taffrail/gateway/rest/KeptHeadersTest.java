@@ -90,6 +90,8 @@ class KeptHeadersTest {
                         http.post(path + "/id", "{\"id\":1}\n{\"id\":null}", "Content-Type", NDJSON)
                                 .body())
                 .contains("line 2: key_from is /id");
+        assertThat(http.post(path + "/id&mode=array", "[{\"id\":1},{}]").body())
+                .contains("element 1: key_from");
         assertThat(
                         List.of(
                                 http.post(path + "/id", "text"),
@@ -113,7 +115,7 @@ class KeptHeadersTest {
             "Content-Type",
             "application/json"
         };
-        http.post(path, "1", trace);
+        http.post(path + "?keep_headers=traceparent", "1", trace);
         http.send(
                 "POST",
                 path + "?mode=record",

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class FieldSource {
 
     private static final String HEADER = "header:";
+    private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     private final String text;
     private final JsonPointer.@Nullable Finder finder;
@@ -50,9 +51,15 @@ public final class FieldSource {
         return finder == null;
     }
 
-    /** The bytes if they are JSON, or else null. */
+    /** The bytes without a byte-order mark if they are JSON, or else null. */
     public static byte @Nullable [] json(byte @Nullable [] bytes) {
-        return bytes != null && JsonScanner.isJson(bytes, 0, bytes.length) ? bytes : null;
+        if (bytes == null) {
+            return null;
+        }
+        boolean hasMark =
+                Arrays.equals(bytes, 0, Math.min(bytes.length, MARK.length), MARK, 0, MARK.length);
+        byte[] text = hasMark ? Arrays.copyOfRange(bytes, MARK.length, bytes.length) : bytes;
+        return JsonScanner.isJson(text, 0, text.length) ? text : null;
     }
 
     /**

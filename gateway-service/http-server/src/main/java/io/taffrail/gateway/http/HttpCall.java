@@ -39,10 +39,20 @@ public final class HttpCall {
     private final List<String[]> query;
 
     public HttpCall(HttpServletRequest request, HttpServletResponse response) {
+        this(request, response, request.getQueryString());
+    }
+
+    /** For a request whose query is not meant for this server, and may be malformed. */
+    public static HttpCall withoutQuery(HttpServletRequest request, HttpServletResponse response) {
+        return new HttpCall(request, response, null);
+    }
+
+    private HttpCall(
+            HttpServletRequest request, HttpServletResponse response, @Nullable String query) {
         this.request = request;
         this.response = response;
         this.segments = segments(request.getRequestURI());
-        this.query = pairs(request.getQueryString());
+        this.query = pairs(query);
     }
 
     public HttpServletRequest request() {

@@ -4,6 +4,7 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.ProxyErrors;
+import io.taffrail.gateway.http.route.RouteTable;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -58,6 +59,12 @@ public final class OriginFilter extends HttpFilter {
 
     private void filter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
+        // Its secret authenticates the request, whoever sends it.
+        if (RouteTable.isInbound(request)) {
+            WebHookHandshake.addConsent(request, response);
+            chain.doFilter(request, response);
+            return;
+        }
         String origin = request.getHeader("Origin");
         String site = request.getHeader("Sec-Fetch-Site");
         Authority host = Authority.parse(request.getHeader("Host"));

@@ -4,6 +4,7 @@ import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import java.io.IOException;
+import java.nio.channels.SocketChannel;
 import org.apache.coyote.ActionCode;
 import org.apache.coyote.Processor;
 import org.apache.coyote.Request;
@@ -11,6 +12,7 @@ import org.apache.coyote.UpgradeToken;
 import org.apache.coyote.http11.Http11Processor;
 import org.apache.coyote.http11.upgrade.InternalHttpUpgradeHandler;
 import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
+import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
@@ -79,6 +81,24 @@ public final class RequestConnection {
      */
     static void upgrade(InternalHttpUpgradeHandler handler) {
         PROCESSOR.get().action(ActionCode.UPGRADE, new UpgradeToken(handler, null, null, "raw"));
+    }
+
+    /**
+     * Returns an action with which another thread makes this thread's reading of its body fail. For
+     * HTTP/2 it interrupts this thread, which must then clear that status.
+     */
+    public static Runnable readCanceller() {
+        if (!CURRENT.isBound() || !(CURRENT.get().getSocket() instanceof NioChannel channel)) {
+            return Thread.currentThread()::interrupt;
+        }
+        SocketChannel socket = channel.getIOChannel();
+        return () -> {
+            try {
+                socket.shutdownInput();
+            } catch (IOException alreadyClosed) {
+                // The read fails anyway.
+            }
+        };
     }
 
     /** Restores the write timeout when it is closed. */

@@ -2,6 +2,7 @@ package io.taffrail.gateway.inbound;
 
 import io.taffrail.gateway.filter.FieldSource;
 import io.taffrail.gateway.filter.HeaderNames;
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.Webhook.Secret;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -37,7 +38,13 @@ public record InboundConfig(
 
     private static final String ID_FROM = "id_from";
     private static final List<String> OF_EVERY_SENDER =
-            List.of(SENDER, "type_from", "key_from", KEEP_HEADERS, RATE_MAX);
+            List.of(
+                    SENDER,
+                    "type_from",
+                    "key_from",
+                    KEEP_HEADERS,
+                    RATE_MAX,
+                    InboundEndpoint.PAUSED);
 
     private static final int RATE_DEFAULT = 1_000;
     private static final int RATE_LIMIT = 1_000_000;
@@ -63,6 +70,11 @@ public record InboundConfig(
                                 .formatted(name, value.length(), VALUE_CHARS_MAX));
             }
         });
+        String paused = own.getOrDefault(InboundEndpoint.PAUSED, "false");
+        if (!List.of("true", "false").contains(paused)) {
+            throw new IllegalArgumentException(
+                    "paused is '%s': use true or false".formatted(paused));
+        }
         Map<String, String> all = new TreeMap<>(sender.settings());
         all.putAll(own);
         FieldSource idFrom = source(all, ID_FROM);

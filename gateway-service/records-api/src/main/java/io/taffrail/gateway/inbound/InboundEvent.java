@@ -35,11 +35,14 @@ public record InboundEvent(
                 Stream.of(config.idFrom(), config.typeFrom(), config.keyFrom())
                         .anyMatch(source -> source != null && !source.isHeader());
         byte[] json = needsJson ? FieldSource.json(payload(body)) : null;
+        byte[] type = read(config.typeFrom(), headers, json);
+        boolean isSlack = config.sender() == Sender.SLACK;
         return new InboundEvent(
                 read(config.idFrom(), headers, json),
-                read(config.typeFrom(), headers, json),
+                // Slack's interactions and notices are not wrapped in an event.
+                isSlack && type == null ? read(SLACK_TYPE, headers, json) : type,
                 read(config.keyFrom(), headers, json),
-                config.sender() == Sender.SLACK ? slackSetup(body, json) : null);
+                isSlack ? slackSetup(body, json) : null);
     }
 
     private static byte @Nullable [] read(
@@ -64,11 +67,14 @@ public record InboundEvent(
         }
     }
 
+    /** Whether the body is the form with which Slack tests the certificate of a URL. */
+    public static boolean isSlacksCheck(byte[] body) {
+        return ("&" + new String(body, ISO_8859_1) + "&").contains("&ssl_check=1&");
+    }
+
     private static byte @Nullable [] slackSetup(byte[] body, byte @Nullable [] json) {
         if (json == null) {
-            return ("&" + new String(body, ISO_8859_1) + "&").contains("&ssl_check=1&")
-                    ? new byte[0]
-                    : null;
+            return isSlacksCheck(body) ? new byte[0] : null;
         }
         return Arrays.equals(SLACK_TYPE.read(_ -> null, json), "url_verification".getBytes(UTF_8))
                 ? SLACK_CHALLENGE.read(_ -> null, json)
@@ -78,12 +84,11 @@ public record InboundEvent(
     /** The settings whose values the request lacks, as a sentence; null if it has all. */
     public @Nullable String omissions(InboundConfig config) {
         if (id == null && config.idFrom() != null) {
-            return "the request lacks the delivery id (%s), so a retry would be stored again"
+            return "no delivery id was found at %s, so a retry would be stored again"
                     .formatted(config.idFrom());
         }
         return key == null && config.keyFrom() != null
-                ? "the request lacks the key (%s), so the record has none"
-                        .formatted(config.keyFrom())
+                ? "no key was found at %s, so the record has none".formatted(config.keyFrom())
                 : null;
     }
 }

@@ -63,7 +63,10 @@ public class RouteServlet extends HttpServlet {
     protected final void service(HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         try {
-            dispatch(new HttpCall(request, response));
+            dispatch(
+                    RouteTable.isInbound(request)
+                            ? HttpCall.withoutQuery(request, response)
+                            : new HttpCall(request, response));
         } catch (DryRunResult result) {
             new HttpCall(request, response).json(200, result.toJson());
         } catch (ProblemException e) {

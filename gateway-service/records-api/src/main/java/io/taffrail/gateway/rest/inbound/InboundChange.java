@@ -84,9 +84,11 @@ record InboundChange(Map<String, String> settings, List<Secret> secrets, boolean
                 && value.valueStream().allMatch(JsonNode::isString)) {
             return value.valueStream().map(JsonNode::asString).collect(Collectors.joining(","));
         }
-        if (!value.isString() && !(name.equals(InboundConfig.RATE_MAX) && value.isNumber())) {
+        if (!value.isString()
+                && !(name.equals(InboundConfig.RATE_MAX) && value.isNumber())
+                && !(name.equals(InboundEndpoint.PAUSED) && value.isBoolean())) {
             throw new IllegalArgumentException(
-                    "\"%s\" has the wrong type: use a string, or a number for rate_max and an array of strings for keep_headers"
+                    "\"%s\" has the wrong type: use a string, or a number for rate_max, a Boolean for paused and an array of strings for keep_headers"
                             .formatted(name));
         }
         return value.asString();

@@ -11,6 +11,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.inbound.InboundConfig;
 import io.taffrail.gateway.inbound.InboundEvent;
 import io.taffrail.gateway.inbound.InboundResult;
+import io.taffrail.gateway.inbound.Sender;
 import io.taffrail.gateway.inbound.Signature;
 import io.taffrail.gateway.inbound.Unverified;
 import io.taffrail.gateway.memory.HeldBytes;
@@ -29,6 +30,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.access.ClientQuotas;
 import io.taffrail.protocol.records.RecordHeader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import io.taffrail.gateway.body.RequestBody;
 
 /**
  * One POST to an inbound endpoint: it is verified, written once, and reported. Nothing is logged,
@@ -49,7 +52,9 @@ final class InboundDelivery {
     /** The body is encoded for the owner of its key, decoded there, and copied into a batch. */
     private static final int HEAP_PER_BYTE = 4;
 
-    private static final List<String> ALWAYS_KEPT = List.of("content-type", "content-encoding");
+    private static final int CHECK_BYTES_MAX = 256;
+    private static final String ENCODING = "content-encoding";
+    private static final List<String> ALWAYS_KEPT = List.of("content-type", ENCODING);
 
     private final HttpCall call;
     private final InboundServices services;
@@ -84,16 +89,26 @@ final class InboundDelivery {
 
     void run() throws IOException, InterruptedException {
         Problem problem;
-        try (var admission = new StrangerLimits.Admission()) {
+        try (var admission = limits.admission(entry.share())) {
+            if (isSlacksCheck(admission)) {
+                admission.close();
+                limits.delayRejection(call);
+                report(InboundResult.Outcome.SETUP, 200, null, null);
+                call.send(200, "text/plain", new byte[0], 0);
+                return;
+            }
             byte[] body = verifiedBody(admission);
+            long heapBytes =
+                    (long) HEAP_PER_BYTE * body.length
+                            + (call.header(ENCODING) == null ? 0 : 2L * limitBytes());
             try (var _ =
-                    body.length <= HeldBytes.FIRST_BYTES
+                    heapBytes <= HEAP_PER_BYTE * HeldBytes.FIRST_BYTES
                             ? null
                             : services.pipeline()
                                     .bodies()
                                     .memory()
                                     .atomic()
-                                    .takeInProgress((long) HEAP_PER_BYTE * body.length)) {
+                                    .takeInProgress(heapBytes)) {
                 admission.close();
                 accept(body);
                 return;
@@ -116,11 +131,7 @@ final class InboundDelivery {
             requireUrlSecret();
         }
         requireWithinRate();
-        int limitBytes =
-                Math.min(
-                        services.pipeline().bodies().bytesMax(),
-                        services.pipeline().topics().recordBytesMax(topic()));
-        byte[] body = limits.read(call.request(), limitBytes, entry.share(), admission);
+        byte[] body = admission.read(call.request(), limitBytes());
         // A secret may have been revoked while the body arrived.
         InboundIndex.Entry current = index.find(entry.endpoint().path());
         if (current == null) {
@@ -135,6 +146,37 @@ final class InboundDelivery {
         // Only verified requests count, so that a stranger cannot use up the sender's rate.
         var _ = spend(1);
         return body;
+    }
+
+    private int limitBytes() {
+        return Math.min(
+                services.pipeline().bodies().bytesMax(),
+                services.pipeline().topics().recordBytesMax(topic()));
+    }
+
+    /**
+     * Slack tests the certificate of a URL without a signature. Other unsigned requests fail next.
+     */
+    private boolean isSlacksCheck(StrangerLimits.Admission admission)
+            throws IOException, InterruptedException {
+        long announced = call.request().getContentLengthLong();
+        return entry.config().sender() == Sender.SLACK
+                && call.header("X-Slack-Signature") == null
+                && announced > 0
+                && announced <= CHECK_BYTES_MAX
+                && InboundEvent.isSlacksCheck(admission.read(call.request(), CHECK_BYTES_MAX));
+    }
+
+    /** The bytes in which pointers are looked up. The record keeps the body as it was sent. */
+    private byte[] decompressed(byte[] body) throws IOException {
+        try {
+            return call.header(ENCODING) == null
+                    ? body
+                    : RequestBody.read(
+                            new ByteArrayInputStream(body), call.header(ENCODING), limitBytes());
+        } catch (ProblemException unreadable) {
+            return body;
+        }
     }
 
     private List<Webhook.Secret> secrets() throws Unverified {
@@ -184,7 +226,7 @@ final class InboundDelivery {
     }
 
     private void accept(byte[] body) throws IOException, InterruptedException {
-        InboundEvent verified = InboundEvent.of(entry.config(), call::header, body);
+        InboundEvent verified = InboundEvent.of(entry.config(), call::header, decompressed(body));
         event = verified;
         byte[] response = verified.setupResponse();
         if (response != null) {
@@ -199,6 +241,8 @@ final class InboundDelivery {
                 200,
                 position,
                 verified.omissions(entry.config()));
+        call.response().setHeader("Kafka-Partition", Integer.toString(position.partition()));
+        call.response().setHeader("Kafka-Offset", Long.toString(position.offset()));
         // Slack would show a body to the user of a slash command.
         call.send(200, "text/plain", new byte[0], 0);
     }

@@ -47,6 +47,10 @@ public record InboundServices(
     @Nullable String obstacle(InboundEndpoint endpoint, CallerAccess creator) {
         MetadataImage image = metadata.image();
         String topic = endpoint.id().topic();
+        if (endpoint.isPaused()) {
+            return "the endpoint is paused, as it is after a switch to a standby: send its requests there, or run `taffrail inbound set %s %s -c paused=false`"
+                    .formatted(topic, endpoint.id().name());
+        }
         String invalid = endpoint.creator().rejection(unauthenticated.get(), image.access());
         if (invalid != null) {
             return invalid

@@ -56,6 +56,7 @@ final class InboundViews {
         json.putAll(config.settings());
         json.put(InboundConfig.KEEP_HEADERS, config.keptHeaders());
         json.put(InboundConfig.RATE_MAX, config.rateMax());
+        json.put(InboundEndpoint.PAUSED, endpoint.isPaused());
         json.put("creator", endpoint.creator().caller().principal().toString());
         json.put("secret_count", secrets);
         json.put("state", problem == null ? "active" : "blocked");

@@ -1,70 +1,175 @@
 package io.taffrail.gateway.rest.inbound;
 
-import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.memory.MemoryBudget;
-import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.gateway.tomcat.RequestConnection;
 import io.taffrail.kernel.runtime.Clock;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Limits what requests can use before they are verified, and after they are rejected. They have
- * memory and request slots of their own, of which one endpoint gets half. Thread-safe.
+ * memory and request slots of their own, of which one endpoint gets half. A slow body gives way to
+ * a new request, so a silent client cannot block a sender. Thread-safe.
  */
 public final class StrangerLimits {
 
     /** Slows down a client that repeats a rejected request. */
     private static final long REJECTION_DELAY_MS = 250;
 
-    private static final long MEMORY_WAIT_MS = 5_000;
-    private static final long BODY_TIMEOUT_MS = 30_000;
-    private static final int SMALL_BYTES = 16 * 1024;
+    private static final long SLOW_MS = 1_000;
+    private static final long WAIT_MS = 3_000;
+    private static final long RETRY_MS = 20;
+    private static final int FIRST_BYTES = 16 * 1024;
 
     private final Clock clock;
-    private final long bytesMax;
-    private final int requestsMax;
     private final Share all;
+    private final Semaphore waiting;
     private final Semaphore delayed;
 
-    record Share(Semaphore requests, MemoryBudget memory) {
-        Share(int requestsMax, long bytesMax) {
-            this(
-                    new Semaphore(requestsMax),
-                    new MemoryBudget(bytesMax, SMALL_BYTES, requestsMax, MEMORY_WAIT_MS));
+    /** Guarded by the limits, like the admissions in it. */
+    static final class Share {
+        private final int requestsMax;
+        private final long bytesMax;
+
+        /** The oldest first. */
+        private final Set<Admission> admitted = new LinkedHashSet<>();
+
+        private long bytes;
+
+        private Share(int requestsMax, long bytesMax) {
+            this.requestsMax = requestsMax;
+            this.bytesMax = bytesMax;
+        }
+
+        private boolean makeRoom(long moreBytes, long nowMs) {
+            while (!admitted.isEmpty()
+                    && (admitted.size() >= requestsMax || bytes + moreBytes > bytesMax)) {
+                Admission slow =
+                        admitted.stream()
+                                .filter(each -> each.isReading && nowMs - each.sinceMs > SLOW_MS)
+                                .findFirst()
+                                .orElse(null);
+                if (slow == null) {
+                    return false;
+                }
+                slow.close();
+                slow.canceller.run();
+            }
+            return true;
         }
     }
 
-    /** The resources of one request, until it is verified. */
-    static final class Admission implements AutoCloseable {
-        private final List<Runnable> releases = new ArrayList<>(4);
+    /** The slot and the memory of one request, until it is verified. */
+    final class Admission implements AutoCloseable {
+        private final List<Share> shares;
+        private final Runnable canceller = RequestConnection.readCanceller();
+        private long bytes;
+        private long sinceMs;
+        private boolean isReading;
 
-        private void enter(Share share, long bytes) throws InterruptedException {
-            if (share.requests().tryAcquire()) {
-                releases.add(share.requests()::release);
-                if (share.memory().take(bytes)
-                        instanceof CallResult.Success<ReservedMemory>(var reserved)) {
-                    releases.add(reserved::close);
-                    return;
+        private Admission(Share own) {
+            this.shares = List.of(own, all);
+        }
+
+        /**
+         * Reads the body as it was sent, without decompressing it.
+         *
+         * @throws ProblemException if the body is too large or too slow, or there is no room for it
+         */
+        byte[] read(HttpServletRequest request, int limitBytes)
+                throws IOException, InterruptedException {
+            long announced = request.getContentLengthLong();
+            if (announced > limitBytes) {
+                throw tooLarge(limitBytes);
+            }
+            bytes = announced < 0 ? limitBytes + 1 : announced;
+            enter();
+            byte[] body;
+            try {
+                body = readUpTo(request.getInputStream(), (int) bytes);
+            } catch (IOException e) {
+                endReading();
+                throw e;
+            }
+            endReading();
+            if (body.length > limitBytes) {
+                throw tooLarge(limitBytes);
+            }
+            if (body.length < announced) {
+                throw new EOFException("the body is incomplete");
+            }
+            return body;
+        }
+
+        private void enter() throws InterruptedException {
+            if (tryEnter()) {
+                return;
+            }
+            if (waiting.tryAcquire()) {
+                try {
+                    for (long waitedMs = 0; waitedMs < WAIT_MS; waitedMs += RETRY_MS) {
+                        TimeUnit.MILLISECONDS.sleep(RETRY_MS);
+                        if (tryEnter()) {
+                            return;
+                        }
+                    }
+                } finally {
+                    waiting.release();
                 }
             }
             throw new ProblemException(
                     Problem.overloaded("too many inbound requests are arriving at once: retry"));
         }
 
+        private boolean tryEnter() {
+            synchronized (StrangerLimits.this) {
+                sinceMs = clock.stopwatchMs();
+                isReading = shares.stream().allMatch(share -> share.makeRoom(bytes, sinceMs));
+                if (isReading) {
+                    for (Share share : shares) {
+                        share.admitted.add(this);
+                        share.bytes += bytes;
+                    }
+                }
+                return isReading;
+            }
+        }
+
+        private void endReading() {
+            synchronized (StrangerLimits.this) {
+                isReading = false;
+                if (!all.admitted.contains(this)) {
+                    var _ = Thread.interrupted();
+                    throw new ProblemException(
+                            new Problem(
+                                    408,
+                                    408,
+                                    "too-slow",
+                                    "Too slow",
+                                    "the body took more than %d ms, and other requests needed its place: retry"
+                                            .formatted(SLOW_MS),
+                                    true));
+                }
+            }
+        }
+
         @Override
         public void close() {
-            releases.forEach(Runnable::run);
-            releases.clear();
+            synchronized (StrangerLimits.this) {
+                for (Share share : shares) {
+                    share.bytes -= share.admitted.remove(this) ? bytes : 0;
+                }
+            }
         }
     }
 
@@ -74,61 +179,27 @@ public final class StrangerLimits {
      */
     public StrangerLimits(long bytesMax, int requestsMax, Clock clock) {
         this.clock = clock;
-        this.bytesMax = bytesMax;
-        this.requestsMax = requestsMax;
         this.all = new Share(requestsMax, bytesMax);
+        this.waiting = new Semaphore(requestsMax / 2);
         this.delayed = new Semaphore(requestsMax);
     }
 
     Share newShare() {
-        return new Share(requestsMax / 2, bytesMax / 2);
+        return new Share(all.requestsMax / 2, all.bytesMax / 2);
     }
 
-    /**
-     * Reads the body as it was sent, without decompressing it.
-     *
-     * @param admission holds the body's memory afterwards
-     * @throws ProblemException if the body is too large or too slow, or gets no memory
-     */
-    byte[] read(HttpServletRequest request, int limitBytes, Share own, Admission admission)
-            throws IOException, InterruptedException {
-        long announced = request.getContentLengthLong();
-        if (announced > limitBytes) {
-            throw tooLarge(limitBytes);
-        }
-        int capacity = announced < 0 ? limitBytes + 1 : (int) announced;
-        admission.enter(own, capacity);
-        admission.enter(all, capacity);
-        long deadlineMs = clock.stopwatchMs() + BODY_TIMEOUT_MS;
-        InputStream in = request.getInputStream();
-        byte[] body = new byte[Math.min(capacity, SMALL_BYTES)];
-        int size = 0;
-        while (size < capacity) {
-            if (size == body.length) {
-                body = Arrays.copyOf(body, capacity);
-            }
-            int read = in.read(body, size, body.length - size);
-            if (read < 0) {
-                break;
-            }
-            size += read;
-            if (clock.stopwatchMs() > deadlineMs) {
-                throw new ProblemException(
-                        new Problem(
-                                408,
-                                408,
-                                "timed-out",
-                                "Timed out",
-                                "the body did not arrive within %d ms: retry"
-                                        .formatted(BODY_TIMEOUT_MS),
-                                true));
-            }
-        }
-        if (size > limitBytes) {
-            throw tooLarge(limitBytes);
-        }
-        if (size < announced) {
-            throw new EOFException("the body is incomplete");
+    /** For the request of this thread. */
+    Admission admission(Share own) {
+        return new Admission(own);
+    }
+
+    /** A large array is allocated only for a client that has sent something. */
+    private static byte[] readUpTo(InputStream in, int capacity) throws IOException {
+        byte[] body = new byte[Math.min(capacity, FIRST_BYTES)];
+        int size = in.readNBytes(body, 0, body.length);
+        if (size == FIRST_BYTES) {
+            body = Arrays.copyOf(body, capacity);
+            size += in.readNBytes(body, size, capacity - size);
         }
         return size == body.length ? body : Arrays.copyOf(body, size);
     }

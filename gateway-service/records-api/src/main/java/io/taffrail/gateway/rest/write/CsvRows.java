@@ -203,7 +203,10 @@ final class CsvRows {
             while (ahead != null && bytes < PORTION_BYTES && records.size() < PORTION_RECORDS) {
                 byte[] key = ahead.key();
                 bytes += ahead.value().length + (key == null ? 0 : key.length);
-                records.add(request.with(key(key), request.headers()).record(ahead.value(), nowMs));
+                ProduceRequest options = request.with(key(key), request.headers());
+                byte[] value = ahead.value();
+                records.add(
+                        KeySource.naming("line", ahead.line(), () -> options.record(value, nowMs)));
                 ahead = from.next();
             }
             return records;

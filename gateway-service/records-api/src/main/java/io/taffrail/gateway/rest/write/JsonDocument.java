@@ -58,8 +58,14 @@ final class JsonDocument {
         }
         return new ArrayRecords(
                 new JsonArray(body, 0, body.length),
-                (at, _) ->
-                        request.jsonRecord(Arrays.copyOfRange(body, at.start(), at.end()), nowMs));
+                (at, index) ->
+                        KeySource.naming(
+                                "element",
+                                index,
+                                () ->
+                                        request.jsonRecord(
+                                                Arrays.copyOfRange(body, at.start(), at.end()),
+                                                nowMs)));
     }
 
     /** For {@code mode=record}: a record object, or an array of them. */

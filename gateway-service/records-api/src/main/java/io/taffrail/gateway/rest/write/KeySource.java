@@ -4,6 +4,8 @@ import io.taffrail.gateway.filter.FieldSource;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.produce.NewRecord;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The option {@code key_from} with a header or a JSON pointer. */
@@ -21,6 +23,16 @@ public record KeySource(HttpCall call, FieldSource source) {
             return new KeySource(call, FieldSource.parse(OPTION, text));
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** Names the record of a batch that lacks its key. */
+    static NewRecord naming(String unit, long number, Supplier<NewRecord> record) {
+        try {
+            return record.get();
+        } catch (ProblemException withoutKey) {
+            throw new ProblemException(
+                    Problem.badRequest(unit + " " + number + ": " + withoutKey.problem().detail()));
         }
     }
 

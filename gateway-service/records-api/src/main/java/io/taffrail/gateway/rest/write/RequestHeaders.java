@@ -19,6 +19,10 @@ public final class RequestHeaders {
     /** Adds every value of the named headers, with the bytes that were sent. */
     public static void keep(HttpCall call, List<String> names, List<RecordHeader> headers) {
         for (String name : names) {
+            // The trace context is added as a whole.
+            if (name.equals(TraceContext.PARENT) || name.equals(TraceContext.STATE)) {
+                continue;
+            }
             for (String value : all(call, name)) {
                 headers.add(new RecordHeader(name, value.getBytes(ISO_8859_1)));
             }
