@@ -46,7 +46,11 @@ final class InboundPlan {
                 !topics.contains(id.topic()) || !MirrorConfigs.isMirrored(target, id.topic()));
         for (InboundEndpoint.Id id : all) {
             InboundEndpoint own = target.access().inbound().get(id);
-            InboundEndpoint wanted = originals.get(id);
+            // The promotion pauses the original, so that the copy can take over.
+            InboundEndpoint wanted =
+                    originals.get(id) instanceof InboundEndpoint original
+                            ? original.withPause(false, original.revision())
+                            : null;
             boolean isForeign = own != null && !own.equals(wanted) && !isCopy.test(markOf(own));
             if (onlyRemoves && !Objects.equals(own, wanted)) {
                 wanted = null;

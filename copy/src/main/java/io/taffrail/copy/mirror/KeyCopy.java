@@ -4,6 +4,7 @@ import io.taffrail.copy.FetchedBatches;
 import io.taffrail.copy.kafka.Administration;
 import io.taffrail.copy.kafka.Logs;
 import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
@@ -60,6 +61,7 @@ final class KeyCopy {
         if (image == null || topic == null) {
             return image == null ? Round.OFF : round;
         }
+        followRetention(image);
         Map<PartitionRef, Long> ends = source.offsets(PartitionRef.allOf(topic), Logs.LATEST);
         ends.entrySet().removeIf(each -> each.getValue() == marks.get(markOf(each.getKey())));
         if (ends.isEmpty()) {
@@ -79,6 +81,28 @@ final class KeyCopy {
             copy(end.getKey(), end.getValue(), partitions);
         }
         return round;
+    }
+
+    /** The target may have keys of its own, so its retention is only ever raised. */
+    private void followRetention(MetadataImage original) {
+        MetadataImage own = clusters.router().image();
+        long wantedMs = retentionMs(original);
+        if (own.topic(IdempotencyTopic.NAME) != null && retentionMs(own) < wantedMs) {
+            new Administration(clusters.router())
+                    .configure(
+                            ConfigResource.topic(IdempotencyTopic.NAME),
+                            Map.of(
+                                    TopicConfigs.RETENTION_MS,
+                                    Long.toString(wantedMs == Long.MAX_VALUE ? -1 : wantedMs)),
+                            Set.of());
+        }
+    }
+
+    private static long retentionMs(MetadataImage image) {
+        long ms =
+                EffectiveConfigs.ofCluster(image)
+                        .topicLong(IdempotencyTopic.NAME, TopicConfigs.RETENTION_MS);
+        return ms < 0 ? Long.MAX_VALUE : ms;
     }
 
     private static String markOf(PartitionRef partition) {

@@ -148,9 +148,11 @@ public final class Promotion {
         var tasks = new Tasks(run, clusters.notes());
         try (var copier =
                         new Copier(clusters, target, names::contains, _ -> false, workers, tasks);
-                var schedules = new SourceSchedules(clusters)) {
+                var schedules = new SourceSchedules(clusters);
+                var endpoints = new SourceEndpoints(clusters)) {
             if (!isDryRun) {
                 requireCopied(schedules.pause(topics));
+                endpoints.pause(options.withUsers() ? names : Set.of());
             }
             var positions = new PositionCopy(clusters, options, copier.copies());
             Activity first = read(topics, positions);
@@ -194,6 +196,7 @@ public final class Promotion {
                             .toList();
             ForcedPromotion.reserveSchemaIds(clusters.router(), fence, topics, unfinished, run);
             schedules.handOver();
+            endpoints.handOver();
             fence.promote(topics, statuses);
             tasks.stop();
             promoted.remember(selected, statuses);

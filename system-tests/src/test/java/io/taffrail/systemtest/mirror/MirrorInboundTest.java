@@ -14,6 +14,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -85,7 +86,26 @@ class MirrorInboundTest {
             String current =
                     url(send(primaryNode, "POST", ENDPOINT + "/rotate", "{'overlap_ms':0}"));
             send(primaryNode, "DELETE", ENDPOINT + "-old", "");
+            Clients.succeeds(
+                    TaffrailCommand.run(
+                            "-b",
+                            primary.servers,
+                            "topic",
+                            "alter",
+                            "__idempotency_keys",
+                            "-c",
+                            "retention.ms=345600000"));
+            try (var consumer = primary.consumer("group.id", "active")) {
+                consumer.subscribe(List.of("events"));
+                await().atMost(Clients.TIMEOUT)
+                        .until(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
+                Clients.fails(standby.mirror("promote", from, "--without-acls", "--idle=0s"));
+            }
+            await().until(() -> send(primaryNode, "POST", current, "{'id':1}").statusCode() == 200);
             Clients.succeeds(standby.mirror("promote", from, "--without-acls", "--idle=0s"));
+            assertThat(send(primaryNode, "POST", current, "{'id':2}").statusCode()).isEqualTo(503);
+            assertThat(standby.setting("__idempotency_keys", "retention.ms"))
+                    .isEqualTo("345600000");
 
             await().atMost(Clients.TIMEOUT)
                     .until(() ->

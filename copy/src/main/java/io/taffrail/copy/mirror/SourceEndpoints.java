@@ -1,0 +1,105 @@
+package io.taffrail.copy.mirror;
+
+import io.taffrail.copy.Names;
+import io.taffrail.copy.kafka.Administration;
+import io.taffrail.copy.run.CopyException;
+import io.taffrail.kernel.access.InboundEndpoint;
+import io.taffrail.kernel.metadata.MetadataEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
+import io.taffrail.kernel.metadata.MetadataImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * Pauses the source's inbound endpoints for a promotion. An operator cannot stop their senders, and
+ * an event that the source acknowledged afterwards would never reach the target. They are resumed
+ * unless the promotion begins.
+ */
+final class SourceEndpoints implements AutoCloseable {
+
+    /** For the source's gateways to see the change, and to finish their deliveries. */
+    private static final long SETTLE_MS = 2_000;
+
+    private final Clusters clusters;
+    private final Set<InboundEndpoint.Id> paused = new TreeSet<>();
+
+    SourceEndpoints(Clusters clusters) {
+        this.clusters = clusters;
+    }
+
+    void pause(Set<String> topics) {
+        change(
+                "pause the inbound endpoints",
+                endpoint -> topics.contains(endpoint.id().topic()),
+                true);
+        if (!paused.isEmpty()) {
+            clusters.run().sleep(SETTLE_MS);
+        }
+    }
+
+    private void change(String action, Predicate<InboundEndpoint> isSelected, boolean isPaused) {
+        Primary primary = clusters.primary();
+        var _ =
+                clusters.source()
+                        .retry(
+                                action,
+                                () -> {
+                                    MetadataImage image = primary.read();
+                                    if (image == null) {
+                                        return false;
+                                    }
+                                    List<MetadataEvent> events = new ArrayList<>();
+                                    for (InboundEndpoint each : image.access().inbound().values()) {
+                                        if (isSelected.test(each) && each.isPaused() != isPaused) {
+                                            paused.add(each.id());
+                                            UUID revision =
+                                                    UUID.nameUUIDFromBytes(
+                                                            clusters.run().randomBytes(16));
+                                            events.add(
+                                                    new InboundChanged(
+                                                            each.id(),
+                                                            each.withPause(isPaused, revision)));
+                                        }
+                                    }
+                                    new Administration(primary.router()).importOnce(events);
+                                    return true;
+                                });
+    }
+
+    /** From now on, the target may accept their events. */
+    void handOver() {
+        if (!paused.isEmpty()) {
+            clusters.notes()
+                    .add(
+                            "These stay paused in the source, and return 503. Route their URLs to the target now: %s."
+                                    .formatted(names()));
+        }
+        paused.clear();
+    }
+
+    private String names() {
+        return Names.listed(paused.stream().map(InboundEndpoint.Id::toString).toList());
+    }
+
+    @Override
+    public void close() {
+        if (paused.isEmpty()) {
+            return;
+        }
+        try {
+            change(
+                    "resume the inbound endpoints",
+                    endpoint -> paused.contains(endpoint.id()),
+                    false);
+        } catch (CopyException e) {
+            clusters.notes()
+                    .add(
+                            "These may still be paused in the source: %s. Resume each with `taffrail inbound set TOPIC NAME -c paused=false`. %s"
+                                    .formatted(names(), e.getMessage()));
+        }
+    }
+}
