@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -107,7 +109,7 @@ final class FailoverHttpClient implements AutoCloseable {
     }
 
     /** Sends an idempotent request that must succeed. */
-    void require(String method, String path, Map<String, ?> body) {
+    JsonNode require(String method, String path, Map<String, ?> body) {
         Response response =
                 sendUntilKnown(method, path, json(body), "Content-Type", "application/json");
         if (response.outcome() != Outcome.OK) {
@@ -115,6 +117,7 @@ final class FailoverHttpClient implements AutoCloseable {
                     "%s %s returned %d: %s"
                             .formatted(method, path, response.status(), response.body()));
         }
+        return parse(response.body());
     }
 
     /** Retries until the outcome is known, for at most a minute. */
@@ -165,7 +168,17 @@ final class FailoverHttpClient implements AutoCloseable {
         try {
             var response = http.send(request, HttpResponse.BodyHandlers.ofString());
             String etag = response.headers().firstValue("ETag").orElse("");
-            return new Response(response.statusCode(), response.body(), etag, false);
+            // An inbound endpoint has the record's position in its headers.
+            String body =
+                    !response.body().isEmpty()
+                            ? response.body()
+                            : Stream.of("partition", "offset")
+                                    .flatMap(field ->
+                                            response.headers().firstValue("Kafka-" + field).stream()
+                                                    .map(number ->
+                                                            "\"%s\":%s".formatted(field, number)))
+                                    .collect(Collectors.joining(",", "{", "}"));
+            return new Response(response.statusCode(), body, etag, false);
         } catch (IOException e) {
             return new Response(
                     e instanceof ConnectException ? NOT_SENT : NO_RESPONSE, "", "", false);

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 enum Feature {
     TRANSACTIONS,
     KEYED,
+    /** A sender delivers to an inbound endpoint, and repeats some events. */
+    INBOUND,
     UPLOAD,
     TABLE,
     GROUP,

@@ -4,14 +4,16 @@ import io.taffrail.faults.FailoverHttpClient.Response;
 import io.taffrail.faults.TableChecker.Lookup;
 import io.taffrail.faults.WriteOperation.Outcome;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * HTTP clients that rely on more than an append: one with idempotency keys, one with transactions,
- * and two that update the same keys of a table with {@code If-Match}.
+ * HTTP clients that rely on more than an append: one with idempotency keys, a sender of webhooks,
+ * one with transactions, and two that update the same keys of a table with {@code If-Match}.
  */
 final class HttpLoad {
 
@@ -19,6 +21,7 @@ final class HttpLoad {
     static final String TRANSACTION = "transaction";
 
     private static final int KEYS = 6;
+    private static final String SECRET = "secret-of-the-fault-run";
 
     private final Endpoints endpoints;
     private final String topic;
@@ -45,7 +48,39 @@ final class HttpLoad {
     }
 
     void startKeyedWrites() {
-        start(ONCE, appends, this::postOnce);
+        LongFunction<String> path =
+                number ->
+                        "/topics/%s/records?partition=%d"
+                                .formatted(topic, number % RecordedLoad.PARTITIONS);
+        start(
+                ONCE,
+                appends,
+                (http, client, round) -> postOnce(http, client, round, path, "Idempotency-Key"));
+    }
+
+    void startDeliveries() {
+        String endpoint = "/topics/%s/inbound/sender".formatted(topic);
+        String url;
+        try (var http = endpoints.http()) {
+            String path =
+                    http.require(
+                                    "PUT",
+                                    endpoint,
+                                    Map.of(
+                                            "sender",
+                                            "url",
+                                            "id_from",
+                                            "header:Delivery",
+                                            "secret",
+                                            SECRET))
+                            .get("path")
+                            .asString();
+            url = path + "?access_token=" + SECRET;
+        }
+        start(
+                "inbound",
+                appends,
+                (http, client, round) -> postOnce(http, client, round, _ -> url, "Delivery"));
     }
 
     void startTransactions() {
@@ -78,7 +113,12 @@ final class HttpLoad {
     }
 
     /** Every fifth request repeats an earlier one, whose key may since have moved. */
-    private Outcome postOnce(FailoverHttpClient http, String client, long round) {
+    private Outcome postOnce(
+            FailoverHttpClient http,
+            String client,
+            long round,
+            LongFunction<String> path,
+            String idHeader) {
         long number = round % 5 == 4 ? round / 10 * 5 : round;
         String value = client + ":" + number;
         appends.begin(client, number);
@@ -86,12 +126,11 @@ final class HttpLoad {
         Response response =
                 http.sendUntilKnown(
                         "POST",
-                        "/topics/%s/records?partition=%d"
-                                .formatted(topic, number % RecordedLoad.PARTITIONS),
+                        path.apply(number),
                         value,
                         "Content-Type",
                         "text/plain",
-                        "Idempotency-Key",
+                        idHeader,
                         value);
         appends.add(response.operation(client, number, 0, startNs, false));
         return response.outcome();

@@ -155,6 +155,9 @@ final class RecordedLoad implements AutoCloseable {
         if (has(Feature.KEYED)) {
             http.startKeyedWrites();
         }
+        if (has(Feature.INBOUND)) {
+            http.startDeliveries();
+        }
         if (has(Feature.UPLOAD)) {
             writers.start(
                     UploadWriter.NAME, () -> new UploadWriter(topic).run(writers, slowPeriodNs()));
