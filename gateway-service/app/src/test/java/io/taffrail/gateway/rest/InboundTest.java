@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.SecuredGateway;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.net.Socket;
@@ -243,14 +245,14 @@ class InboundTest {
         var in = create("held", "{'sender':'github'}");
         List<Socket> silent = new ArrayList<>();
         try {
-            // Together they announce more than the endpoint's memory.
-            for (int i = 0; i < 64; i++) {
+            // Together they announce more than the endpoint's memory, and begin to use it.
+            for (int i = 0; i < 40; i++) {
                 silent.add(new Socket("localhost", secured.gateway().port()));
                 silent.getLast()
                         .getOutputStream()
                         .write(
-                                "POST %s?a=%%zz HTTP/1.1\r\nHost: localhost\r\nX-Hub-Signature-256: sha256=00\r\nContent-Length: 1048576\r\n\r\nx"
-                                        .formatted(in.path())
+                                "POST %s?a=%%zz HTTP/1.1\r\nHost: localhost\r\nX-Hub-Signature-256: sha256=00\r\nContent-Length: 1048576\r\n\r\n%s"
+                                        .formatted(in.path(), "x".repeat(20_000))
                                         .getBytes(UTF_8));
             }
             await().atMost(Duration.ofSeconds(30))
@@ -259,6 +261,38 @@ class InboundTest {
             assertThat(in.github("d1", "x".repeat(900_000)).statusCode()).isEqualTo(200);
         } finally {
             for (Socket each : silent) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
+    void smallBodiesOfUnknownLengthDoNotDisplaceEachOther() throws Exception {
+        var in = create("mixed", "{'sender':'url'}");
+        secured.gateway()
+                .cluster()
+                .apply(
+                        new ConfigChanged(
+                                ConfigResource.topic("mixed"), "max.message.bytes", "10000000"));
+        String url = in.path() + "?access_token=" + in.secret();
+        String head =
+                "POST %s HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n"
+                        .formatted(url);
+        List<Socket> arriving = new ArrayList<>();
+        try {
+            // Each would reserve the topic's limit if its length mattered before its bytes.
+            for (int i = 0; i < 20; i++) {
+                arriving.add(new Socket("localhost", secured.gateway().port()));
+                arriving.getLast().getOutputStream().write((head + "1\r\nx\r\n").getBytes(UTF_8));
+            }
+            assertThat(secured.send("POST", url, "x".repeat(100_000)).statusCode()).isEqualTo(200);
+            for (Socket each : arriving) {
+                each.getOutputStream().write("0\r\n\r\n".getBytes(UTF_8));
+                assertThat(new String(each.getInputStream().readNBytes(12), UTF_8))
+                        .isEqualTo("HTTP/1.1 200");
+            }
+        } finally {
+            for (Socket each : arriving) {
                 each.close();
             }
         }

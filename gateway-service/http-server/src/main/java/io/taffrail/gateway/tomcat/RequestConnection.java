@@ -84,7 +84,7 @@ public final class RequestConnection {
     }
 
     /**
-     * Returns an action with which another thread makes this thread's reading of its body fail. For
+     * Returns an action with which another thread closes the connection, so that reading fails. For
      * HTTP/2 it interrupts this thread, which must then clear that status.
      */
     public static Runnable readCanceller() {
@@ -94,7 +94,8 @@ public final class RequestConnection {
         SocketChannel socket = channel.getIOChannel();
         return () -> {
             try {
-                socket.shutdownInput();
+                // Tomcat would respond with 400, which tells a client not to retry.
+                socket.shutdownOutput().shutdownInput();
             } catch (IOException alreadyClosed) {
                 // The read fails anyway.
             }

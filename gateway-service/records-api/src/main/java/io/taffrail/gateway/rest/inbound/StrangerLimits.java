@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Limits what requests can use before they are verified, and after they are rejected. They have
@@ -26,10 +27,17 @@ public final class StrangerLimits {
     /** Slows down a client that repeats a rejected request. */
     private static final long REJECTION_DELAY_MS = 250;
 
-    private static final long SLOW_MS = 1_000;
-    private static final long WAIT_MS = 3_000;
-    private static final long RETRY_MS = 20;
+    /** A slot includes the memory for this much of a body. */
     private static final int FIRST_BYTES = 16 * 1024;
+
+    // How long the first bytes and the rest can take before the request must give way.
+    private static final long FIRST_MS = 1_000;
+    private static final long REST_MS = 5_000;
+
+    /** Long enough for a slow body to give way, and shorter than most senders' timeouts. */
+    private static final long WAIT_MS = 8_000;
+
+    private static final long RETRY_MS = 20;
 
     private final Clock clock;
     private final Share all;
@@ -51,12 +59,18 @@ public final class StrangerLimits {
             this.bytesMax = bytesMax;
         }
 
+        /**
+         * @param moreBytes 0 for a slot. A body that exceeds the share is read alone
+         */
         private boolean makeRoom(long moreBytes, long nowMs) {
-            while (!admitted.isEmpty()
-                    && (admitted.size() >= requestsMax || bytes + moreBytes > bytesMax)) {
+            while (moreBytes == 0
+                    ? admitted.size() >= requestsMax
+                    : bytes > 0 && bytes + moreBytes > bytesMax) {
                 Admission slow =
                         admitted.stream()
-                                .filter(each -> each.isReading && nowMs - each.sinceMs > SLOW_MS)
+                                .filter(each ->
+                                        nowMs > each.protectedUntilMs
+                                                && (moreBytes == 0 || each.bytes > 0))
                                 .findFirst()
                                 .orElse(null);
                 if (slow == null) {
@@ -74,8 +88,7 @@ public final class StrangerLimits {
         private final List<Share> shares;
         private final Runnable canceller = RequestConnection.readCanceller();
         private long bytes;
-        private long sinceMs;
-        private boolean isReading;
+        private long protectedUntilMs;
 
         private Admission(Share own) {
             this.shares = List.of(own, all);
@@ -92,16 +105,16 @@ public final class StrangerLimits {
             if (announced > limitBytes) {
                 throw tooLarge(limitBytes);
             }
-            bytes = announced < 0 ? limitBytes + 1 : announced;
-            enter();
+            await(this::tryEnter);
             byte[] body;
             try {
-                body = readUpTo(request.getInputStream(), (int) bytes);
-            } catch (IOException e) {
+                body =
+                        readUpTo(
+                                request.getInputStream(),
+                                announced < 0 ? limitBytes + 1 : (int) announced);
+            } finally {
                 endReading();
-                throw e;
             }
-            endReading();
             if (body.length > limitBytes) {
                 throw tooLarge(limitBytes);
             }
@@ -111,15 +124,27 @@ public final class StrangerLimits {
             return body;
         }
 
-        private void enter() throws InterruptedException {
-            if (tryEnter()) {
+        private byte[] readUpTo(InputStream in, int capacity)
+                throws IOException, InterruptedException {
+            byte[] body = new byte[Math.min(capacity, FIRST_BYTES)];
+            int size = in.readNBytes(body, 0, body.length);
+            if (size == FIRST_BYTES && size < capacity) {
+                await(() -> tryReserve(capacity));
+                body = Arrays.copyOf(body, capacity);
+                size += in.readNBytes(body, size, capacity - size);
+            }
+            return size == body.length ? body : Arrays.copyOf(body, size);
+        }
+
+        private void await(BooleanSupplier attempt) throws InterruptedException {
+            if (attempt.getAsBoolean()) {
                 return;
             }
             if (waiting.tryAcquire()) {
                 try {
                     for (long waitedMs = 0; waitedMs < WAIT_MS; waitedMs += RETRY_MS) {
                         TimeUnit.MILLISECONDS.sleep(RETRY_MS);
-                        if (tryEnter()) {
+                        if (attempt.getAsBoolean()) {
                             return;
                         }
                     }
@@ -133,33 +158,49 @@ public final class StrangerLimits {
 
         private boolean tryEnter() {
             synchronized (StrangerLimits.this) {
-                sinceMs = clock.stopwatchMs();
-                isReading = shares.stream().allMatch(share -> share.makeRoom(bytes, sinceMs));
-                if (isReading) {
-                    for (Share share : shares) {
-                        share.admitted.add(this);
-                        share.bytes += bytes;
-                    }
+                long nowMs = clock.stopwatchMs();
+                boolean hasRoom = shares.stream().allMatch(share -> share.makeRoom(0, nowMs));
+                if (hasRoom) {
+                    shares.forEach(share -> share.admitted.add(this));
+                    protectedUntilMs = nowMs + FIRST_MS;
                 }
-                return isReading;
+                return hasRoom;
+            }
+        }
+
+        private boolean tryReserve(int wantedBytes) {
+            synchronized (StrangerLimits.this) {
+                requireAdmitted();
+                long nowMs = clock.stopwatchMs();
+                boolean hasRoom =
+                        shares.stream().allMatch(share -> share.makeRoom(wantedBytes, nowMs));
+                if (hasRoom) {
+                    bytes = wantedBytes;
+                    shares.forEach(share -> share.bytes += wantedBytes);
+                    protectedUntilMs = nowMs + REST_MS;
+                }
+                return hasRoom;
             }
         }
 
         private void endReading() {
             synchronized (StrangerLimits.this) {
-                isReading = false;
-                if (!all.admitted.contains(this)) {
-                    var _ = Thread.interrupted();
-                    throw new ProblemException(
-                            new Problem(
-                                    408,
-                                    408,
-                                    "too-slow",
-                                    "Too slow",
-                                    "the body took more than %d ms, and other requests needed its place: retry"
-                                            .formatted(SLOW_MS),
-                                    true));
-                }
+                protectedUntilMs = Long.MAX_VALUE;
+                requireAdmitted();
+            }
+        }
+
+        private void requireAdmitted() {
+            if (!all.admitted.contains(this)) {
+                var _ = Thread.interrupted();
+                throw new ProblemException(
+                        new Problem(
+                                408,
+                                408,
+                                "too-slow",
+                                "Too slow",
+                                "the connection was closed, because its body was slow and other requests needed its place",
+                                true));
             }
         }
 
@@ -191,17 +232,6 @@ public final class StrangerLimits {
     /** For the request of this thread. */
     Admission admission(Share own) {
         return new Admission(own);
-    }
-
-    /** A large array is allocated only for a client that has sent something. */
-    private static byte[] readUpTo(InputStream in, int capacity) throws IOException {
-        byte[] body = new byte[Math.min(capacity, FIRST_BYTES)];
-        int size = in.readNBytes(body, 0, body.length);
-        if (size == FIRST_BYTES) {
-            body = Arrays.copyOf(body, capacity);
-            size += in.readNBytes(body, size, capacity - size);
-        }
-        return size == body.length ? body : Arrays.copyOf(body, size);
     }
 
     private static ProblemException tooLarge(int limitBytes) {
