@@ -1,5 +1,6 @@
 package io.taffrail.cli.backup;
 
+import io.taffrail.cli.command.Interruption;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.command.Terminal;
@@ -81,7 +82,8 @@ final class MirrorPromoteCommand implements Callable<Integer> {
 
     private int promote(Connections target, Run run) {
         long idleMs = Times.durationMs(idle);
-        try (Connections from = source.connect()) {
+        try (var _ = new Interruption(Thread.currentThread()::interrupt);
+                Connections from = source.connect()) {
             var promotion =
                     new Promotion(
                             from, target, selection.options(extras), run, MirrorCommand::warn);
@@ -99,7 +101,8 @@ final class MirrorPromoteCommand implements Callable<Integer> {
 
     private int finishAndForce(Connections target, Run run) {
         long idleMs = Times.durationMs(idle);
-        try (Connections from = source.connect()) {
+        try (var _ = new Interruption(Thread.currentThread()::interrupt);
+                Connections from = source.connect()) {
             var promotion =
                     new Promotion(
                             from, target, selection.options(extras), run, MirrorCommand::warn);

@@ -492,12 +492,18 @@ public final class RestorePlan {
                 webhooks()
                         .map(id -> ConfigResource.group(id.group()))
                         .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> kept =
+                target.image().access().webhooks().keySet().stream()
+                        .filter(this::isKept)
+                        .map(Webhook.Id::group)
+                        .collect(Collectors.toSet());
         for (MetadataEvent event : ImageCodec.eventsOf(source)) {
             switch (event) {
                 case ConfigChanged setting
                         when setting.resource().type() == ConfigResource.Type.GROUP -> {
                     // The queues of a standby are restored as ordinary ones, like its topics.
                     if (!setting.key().equals(MirrorConfigs.SOURCE)
+                            && !kept.contains(setting.resource().name())
                             && !(paused.contains(setting.resource())
                                     && setting.key().equals(ShareConfigs.PAUSED))) {
                         first.add(event);

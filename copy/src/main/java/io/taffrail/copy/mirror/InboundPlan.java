@@ -30,7 +30,7 @@ final class InboundPlan {
 
     /**
      * @param topics those that this mirror copies
-     * @param onlyRemoves whether nothing is copied, and outdated copies are deleted
+     * @param onlyRemoves whether nothing is copied, and copies with outdated secrets are deleted
      */
     InboundPlan(
             MetadataImage source,
@@ -49,11 +49,14 @@ final class InboundPlan {
             // The promotion pauses the original, so that the copy can take over.
             InboundEndpoint wanted =
                     originals.get(id) instanceof InboundEndpoint original
-                            ? original.withPause(false, original.revision())
+                            ? original.withStandbyPause(false, original.revision())
                             : null;
             boolean isForeign = own != null && !own.equals(wanted) && !isCopy.test(markOf(own));
-            if (onlyRemoves && !Objects.equals(own, wanted)) {
-                wanted = null;
+            if (onlyRemoves) {
+                wanted =
+                        own != null && wanted != null && own.secrets().equals(wanted.secrets())
+                                ? own
+                                : null;
             }
             String why =
                     wanted == null

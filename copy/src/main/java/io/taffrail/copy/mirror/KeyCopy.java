@@ -54,14 +54,19 @@ final class KeyCopy {
         this.target = new Logs(clusters.router());
     }
 
-    Round copy(Records records) throws IOException {
+    /**
+     * @param isDryRun whether the records are withheld, and the target must not change
+     */
+    Round copy(Records records, boolean isDryRun) throws IOException {
         var round = new Round(clusters.run().nowMs(), List.of());
         MetadataImage image = clusters.primary().read();
         TopicImage topic = image == null ? null : image.topic(IdempotencyTopic.NAME);
         if (image == null || topic == null) {
             return image == null ? Round.OFF : round;
         }
-        followRetention(image);
+        if (!isDryRun) {
+            followRetention(image);
+        }
         Map<PartitionRef, Long> ends = source.offsets(PartitionRef.allOf(topic), Logs.LATEST);
         ends.entrySet().removeIf(each -> each.getValue() == marks.get(markOf(each.getKey())));
         if (ends.isEmpty()) {

@@ -225,17 +225,20 @@ public final class Mirror {
         if (!clusters.source().isTaffrail() || hasPromotedTopic(copier)) {
             return Round.OFF;
         }
-        return keys.copy(() -> {
-            Moment read = run.now();
-            while (!copier.hasReached(read) || !haveOthersReached(read, copier.statusLog())) {
-                if (tasks.isStopped()) {
-                    throw new IOException("the mirror is stopping");
-                }
-                tasks.pause(PartitionCopies.POLL_MS / 2);
-            }
-            KeyedRecords.requireAllPartitions(clusters);
-            return hasPromotedTopic(copier) ? Round.OFF : null;
-        });
+        return keys.copy(
+                () -> {
+                    Moment read = run.now();
+                    while (!copier.hasReached(read)
+                            || !haveOthersReached(read, copier.statusLog())) {
+                        if (tasks.isStopped()) {
+                            throw new IOException("the mirror is stopping");
+                        }
+                        tasks.pause(PartitionCopies.POLL_MS / 2);
+                    }
+                    KeyedRecords.requireAllPartitions(clusters);
+                    return hasPromotedTopic(copier) ? Round.OFF : null;
+                },
+                false);
     }
 
     /** Once a topic is promoted, a key of the source can refer to records that are never copied. */

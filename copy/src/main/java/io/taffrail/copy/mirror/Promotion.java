@@ -152,9 +152,17 @@ public final class Promotion {
                 var endpoints = new SourceEndpoints(clusters)) {
             if (!isDryRun) {
                 requireCopied(schedules.pause(topics));
-                endpoints.pause(options.withUsers() ? names : Set.of());
             }
             var positions = new PositionCopy(clusters, options, copier.copies());
+            Set<String> receiving = isDryRun ? Set.of() : endpoints.topicsAmong(names);
+            if (!receiving.isEmpty()) {
+                // Some senders do not retry, so they are rejected only once nothing else is in the
+                // way.
+                copier.statusLog().read();
+                requireCopied(obstacles(copier.statusLog(), names));
+                requireOthersIdle(topics, receiving, positions, idleMs);
+                endpoints.pause(receiving);
+            }
             Activity first = read(topics, positions);
             long idleUntilMs = run.stopwatchMs() + idleMs;
             requireIdle(first, first);
@@ -414,6 +422,22 @@ public final class Promotion {
         return problems.stream().limit(10).collect(Collectors.joining("\n  "));
     }
 
+    /** The topics that receive events are still written, and their webhooks are still sending. */
+    private void requireOthersIdle(
+            List<MirroredTopic> topics,
+            Set<String> receiving,
+            PositionCopy positions,
+            long idleMs) {
+        Map<PartitionRef, Long> before = read(topics, positions).ends();
+        run.sleep(idleMs);
+        Activity after = read(topics, positions);
+        Map<PartitionRef, Long> ends = new HashMap<>(after.ends());
+        ends.keySet().removeIf(partition -> receiving.contains(partition.topic()));
+        requireIdle(
+                new Activity(before, after.groups(), after.queues()),
+                new Activity(ends, after.groups(), after.queues()));
+    }
+
     private void requireIdle(Activity before, Activity after) {
         Map<PartitionRef, Long> stable =
                 clusters.source().offsets(after.ends().keySet(), Logs.STABLE);
@@ -563,7 +587,10 @@ public final class Promotion {
                 clusters.source()
                         .retry(
                                 "copy the idempotency keys",
-                                () -> keys.copy(() -> awaitKeyedRecords(copier, promoted, workers)))
+                                () ->
+                                        keys.copy(
+                                                () -> awaitKeyedRecords(copier, promoted, workers),
+                                                false))
                         .problems());
     }
 
@@ -614,7 +641,7 @@ public final class Promotion {
                 clusters.source()
                         .retry(
                                 "read the idempotency keys",
-                                () -> new KeyCopy(clusters, log).copy(never))
+                                () -> new KeyCopy(clusters, log).copy(never, true))
                         .problems());
     }
 

@@ -7,12 +7,14 @@ import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Pauses the source's inbound endpoints for a promotion. An operator cannot stop their senders, and
@@ -26,19 +28,34 @@ final class SourceEndpoints implements AutoCloseable {
 
     private final Clusters clusters;
     private final Set<InboundEndpoint.Id> paused = new TreeSet<>();
+    private long pausedSinceMs;
 
     SourceEndpoints(Clusters clusters) {
         this.clusters = clusters;
     }
 
+    /** Those of the topics that have an endpoint. */
+    Set<String> topicsAmong(Set<String> topics) {
+        return clusters.source()
+                .retry(
+                        "read the inbound endpoints",
+                        () ->
+                                clusters.primary().read() instanceof MetadataImage image
+                                        ? image.access().inbound().keySet().stream()
+                                                .map(InboundEndpoint.Id::topic)
+                                                .filter(topics::contains)
+                                                .collect(Collectors.toSet())
+                                        : Set.<String>of());
+    }
+
+    /** It adopts the pauses that an earlier command has left behind. */
     void pause(Set<String> topics) {
+        pausedSinceMs = clusters.run().nowMs();
         change(
                 "pause the inbound endpoints",
                 endpoint -> topics.contains(endpoint.id().topic()),
                 true);
-        if (!paused.isEmpty()) {
-            clusters.run().sleep(SETTLE_MS);
-        }
+        clusters.run().sleep(SETTLE_MS);
     }
 
     private void change(String action, Predicate<InboundEndpoint> isSelected, boolean isPaused) {
@@ -54,15 +71,16 @@ final class SourceEndpoints implements AutoCloseable {
                                     }
                                     List<MetadataEvent> events = new ArrayList<>();
                                     for (InboundEndpoint each : image.access().inbound().values()) {
-                                        if (isSelected.test(each) && each.isPaused() != isPaused) {
+                                        InboundEndpoint changed =
+                                                each.withStandbyPause(
+                                                        isPaused,
+                                                        UUID.nameUUIDFromBytes(
+                                                                clusters.run().randomBytes(16)));
+                                        if (isSelected.test(each) && changed.isPausedForStandby()) {
                                             paused.add(each.id());
-                                            UUID revision =
-                                                    UUID.nameUUIDFromBytes(
-                                                            clusters.run().randomBytes(16));
-                                            events.add(
-                                                    new InboundChanged(
-                                                            each.id(),
-                                                            each.withPause(isPaused, revision)));
+                                        }
+                                        if (isSelected.test(each) && !changed.equals(each)) {
+                                            events.add(new InboundChanged(each.id(), changed));
                                         }
                                     }
                                     new Administration(primary.router()).importOnce(events);
@@ -90,11 +108,17 @@ final class SourceEndpoints implements AutoCloseable {
         if (paused.isEmpty()) {
             return;
         }
+        // A cancelled command must still reach the source.
+        var _ = Thread.interrupted();
         try {
             change(
                     "resume the inbound endpoints",
                     endpoint -> paused.contains(endpoint.id()),
                     false);
+            clusters.notes()
+                    .add(
+                            "These returned 503 from %s until now, and accept events again. Redeliver those that their senders do not retry: %s."
+                                    .formatted(Instant.ofEpochMilli(pausedSinceMs), names()));
         } catch (CopyException e) {
             clusters.notes()
                     .add(

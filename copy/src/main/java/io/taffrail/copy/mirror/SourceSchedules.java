@@ -95,6 +95,8 @@ final class SourceSchedules implements AutoCloseable {
 
     @Override
     public void close() {
+        // A cancelled command must still reach the source.
+        var _ = Thread.interrupted();
         for (String schedule : paused) {
             try {
                 set(schedule, false);

@@ -76,6 +76,7 @@ final class Tasks {
 
     void pause(long ms) {
         stopped.await(ms, this::isStopped);
+        Run.throwIfCancelled();
     }
 
     boolean isStopped() {

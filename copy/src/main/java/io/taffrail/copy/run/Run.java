@@ -101,7 +101,8 @@ public final class Run {
         sleeper.await(future, timeoutMs);
     }
 
-    private static void throwIfCancelled() {
+    /** An interrupt of the thread cancels its operation. */
+    public static void throwIfCancelled() {
         if (Thread.currentThread().isInterrupted()) {
             throw new CopyException("The operation was cancelled.");
         }

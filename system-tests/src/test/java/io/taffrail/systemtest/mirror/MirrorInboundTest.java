@@ -73,6 +73,13 @@ class MirrorInboundTest {
             String revoked =
                     url(send(primaryNode, "PUT", ENDPOINT, "{'sender':'url','id_from':'/id'}"));
             String deleted = url(send(primaryNode, "PUT", ENDPOINT + "-old", "{'sender':'url'}"));
+            String paused =
+                    url(
+                            send(
+                                    primaryNode,
+                                    "PUT",
+                                    ENDPOINT + "-leaked",
+                                    "{'sender':'url','paused':true}"));
             assertThat(send(primaryNode, "POST", revoked, "{'id':1}").statusCode()).isEqualTo(200);
 
             try (var _ =
@@ -101,6 +108,17 @@ class MirrorInboundTest {
                         .until(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
                 Clients.fails(standby.mirror("promote", from, "--without-acls", "--idle=0s"));
             }
+            assertThat(send(primaryNode, "GET", ENDPOINT, "").body()).contains("active");
+            // It is cancelled while it waits for the source to stay idle.
+            var cancelled =
+                    new Thread(
+                            () -> standby.mirror("promote", from, "--without-acls", "--idle=5s"));
+            cancelled.start();
+            await().atMost(Clients.TIMEOUT)
+                    .until(() ->
+                            send(primaryNode, "POST", current, "{'id':1}").statusCode() == 503);
+            cancelled.interrupt();
+            cancelled.join();
             await().until(() -> send(primaryNode, "POST", current, "{'id':1}").statusCode() == 200);
             Clients.succeeds(standby.mirror("promote", from, "--without-acls", "--idle=0s"));
             assertThat(send(primaryNode, "POST", current, "{'id':2}").statusCode()).isEqualTo(503);
@@ -114,9 +132,10 @@ class MirrorInboundTest {
                             Stream.of(
                                     send(standbyNode, "POST", current, "{'id':2}"),
                                     send(standbyNode, "POST", revoked, "{'id':3}"),
-                                    send(standbyNode, "POST", deleted, "{}")))
+                                    send(standbyNode, "POST", deleted, "{}"),
+                                    send(standbyNode, "POST", paused, "{}")))
                     .map(HttpResponse::statusCode)
-                    .containsExactly(200, 401, 404);
+                    .containsExactly(200, 401, 404, 503);
             assertThat(standby.read("events"))
                     .map(ConsumerRecord::value)
                     .containsExactly("{\"id\":1}", "{\"id\":2}");

@@ -26,6 +26,11 @@ public record InboundEndpoint(
     /** While this setting is true, the endpoint stores nothing, and senders are told to retry. */
     public static final String PAUSED = "paused";
 
+    /**
+     * Its value if a promotion has paused the endpoint. Unlike the owner's pause, it is not copied.
+     */
+    public static final String FOR_STANDBY = "standby";
+
     /** Refers to the topic by name, so that the URL survives a topic that is recreated. */
     public record Id(String topic, String name) implements Comparable<Id> {
 
@@ -47,12 +52,20 @@ public record InboundEndpoint(
     }
 
     public boolean isPaused() {
-        return Boolean.parseBoolean(settings.get(PAUSED));
+        return Boolean.parseBoolean(settings.get(PAUSED)) || isPausedForStandby();
     }
 
-    public InboundEndpoint withPause(boolean isPaused, UUID newRevision) {
+    public boolean isPausedForStandby() {
+        return FOR_STANDBY.equals(settings.get(PAUSED));
+    }
+
+    /** Starts or ends the pause of a promotion. The owner's pause stays as it is. */
+    public InboundEndpoint withStandbyPause(boolean isPaused, UUID newRevision) {
+        if (isPaused ? isPaused() : !isPausedForStandby()) {
+            return this;
+        }
         Map<String, String> changed = new HashMap<>(settings);
-        changed.compute(PAUSED, (_, _) -> isPaused ? "true" : null);
+        changed.compute(PAUSED, (_, _) -> isPaused ? FOR_STANDBY : null);
         return new InboundEndpoint(id, urlId, newRevision, changed, creator, secrets);
     }
 

@@ -71,7 +71,7 @@ public record InboundConfig(
             }
         });
         String paused = own.getOrDefault(InboundEndpoint.PAUSED, "false");
-        if (!List.of("true", "false").contains(paused)) {
+        if (!List.of("true", "false", InboundEndpoint.FOR_STANDBY).contains(paused)) {
             throw new IllegalArgumentException(
                     "paused is '%s': use true or false".formatted(paused));
         }

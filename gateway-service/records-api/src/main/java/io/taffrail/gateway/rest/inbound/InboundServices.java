@@ -48,8 +48,11 @@ public record InboundServices(
         MetadataImage image = metadata.image();
         String topic = endpoint.id().topic();
         if (endpoint.isPaused()) {
-            return "the endpoint is paused, as it is after a switch to a standby: send its requests there, or run `taffrail inbound set %s %s -c paused=false`"
-                    .formatted(topic, endpoint.id().name());
+            return "the endpoint is paused%s: to resume it, run `taffrail inbound set %s %s -c paused=false`"
+                    .formatted(
+                            endpoint.isPausedForStandby() ? " for the promotion of a standby" : "",
+                            topic,
+                            endpoint.id().name());
         }
         String invalid = endpoint.creator().rejection(unauthenticated.get(), image.access());
         if (invalid != null) {
