@@ -75,9 +75,12 @@ class DestructiveOperationsTest {
                     "DELETE topics/{topic}/partitions/{partition}/transactions/{producer}",
                     "POST /ui/v1/canary/drill");
 
-    /** Tombstones are ordinary records; the others do not pass through the cluster. */
+    /**
+     * Tombstones, also of a schedule, are ordinary records; the others do not pass through the
+     * cluster.
+     */
     private static final String UNAUDITED =
-            "DELETE /topics/[^/]+/(records|table).*|(cluster|connector) .*";
+            "DELETE /topics/[^/]+/(records|table|scheduled).*|schedule cancel|(cluster|connector) .*";
 
     @TempDir private static Path directory;
     private static SecuredCalls node;
