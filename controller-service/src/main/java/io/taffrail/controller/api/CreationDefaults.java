@@ -12,7 +12,6 @@ import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.config.TransactionConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -24,7 +23,6 @@ import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The defaults for values that a CreateTopics request omits. Internal topics have their own
@@ -98,12 +96,12 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
 
     /** Pending records have as many replicas as those of their topic. */
     private static CreationDefaults ofSchedule(String topic, MetadataImage image) {
-        var configs = new HashMap<>(image.configs(ConfigResource.topic(topic)));
-        configs.keySet().retainAll(Set.of(TopicConfigs.MIN_INSYNC_REPLICAS));
-        configs.putAll(ScheduleConfigs.DEFAULTS);
+
         PartitionImage first = image.partition(topic, 0);
         return new CreationDefaults(
-                1, first == null ? stateReplicas(image) : first.targetReplicas().size(), configs);
+                1,
+                first == null ? stateReplicas(image) : first.targetReplicas().size(),
+                ScheduleConfigs.DEFAULTS);
     }
 
     private static CreationDefaults ofQueueState(EffectiveConfigs effective, MetadataImage image) {

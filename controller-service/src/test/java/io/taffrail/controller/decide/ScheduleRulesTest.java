@@ -69,6 +69,20 @@ class ScheduleRulesTest {
     }
 
     @Test
+    void aScheduleFollowsTheDurabilityOfItsTopicAndMayKeepTombstonesLonger() {
+        given.when(level(9));
+        given.when(create(SCHEDULE, 1));
+        given.when(set("t", "min.insync.replicas", "2"));
+        given.when(set(SCHEDULE, "delete.retention.ms", "86400000"));
+
+        var configs = EffectiveConfigs.ofCluster(given.image);
+        assertThat(configs.topicInt(SCHEDULE, "min.insync.replicas")).isEqualTo(2);
+        assertThat(configs.topicInt(SCHEDULE, "delete.retention.ms")).isEqualTo(86_400_000);
+        assertThat(given.rejection(set(SCHEDULE, "delete.retention.ms", "1000")))
+                .isEqualTo(ErrorCode.INVALID_CONFIG);
+    }
+
+    @Test
     void aScheduleIsProtectedWithItsTopic() {
         given.when(level(9));
         given.when(create(SCHEDULE, 1));

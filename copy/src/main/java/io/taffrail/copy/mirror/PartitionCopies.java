@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,10 +230,19 @@ final class PartitionCopies {
     }
 
     private boolean hasTopicReached(PartitionCopy schedule, Moment time) {
+        return !isStranded(schedule) && topicOf(schedule).allMatch(copy -> hasReached(copy, time));
+    }
+
+    /** Whether it is a schedule that must wait, because its topic is not being copied in full. */
+    private boolean isStranded(PartitionCopy copy) {
+        return copy.limit != null
+                && (topicOf(copy).findAny().isEmpty()
+                        || topicOf(copy).anyMatch(PartitionCopy::isStopped));
+    }
+
+    private Stream<PartitionCopy> topicOf(PartitionCopy schedule) {
         String topic = ScheduleTopics.targetOf(schedule.target.topic());
-        return copies.values().stream()
-                .filter(copy -> copy.target.topic().equals(topic))
-                .allMatch(copy -> hasReached(copy, time));
+        return copies.values().stream().filter(copy -> copy.target.topic().equals(topic));
     }
 
     private void addLoad(CopyStep.Claim claim, int steps) {
@@ -344,7 +354,8 @@ final class PartitionCopies {
 
     /** Whether all that have not stopped have the records that the source had at that time. */
     synchronized boolean haveReached(Moment time) {
-        return copies.values().stream().allMatch(copy -> hasReached(copy, time));
+        return copies.values().stream()
+                .allMatch(copy -> hasReached(copy, time) || isStranded(copy));
     }
 
     private static boolean hasReached(PartitionCopy copy, Moment time) {

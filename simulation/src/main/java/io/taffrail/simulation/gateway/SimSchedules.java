@@ -18,8 +18,10 @@ import io.taffrail.simulation.cluster.SimScheduler;
 import io.taffrail.simulation.cluster.Violation;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** The production schedules of one gateway process, with a clock that can be set. */
 final class SimSchedules implements Transactions {
@@ -81,6 +83,16 @@ final class SimSchedules implements Transactions {
     public CompletableFuture<CallResult<Produced>> produce(
             String id, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
         return observed(cluster.produce(id, partition, batch, timeoutMs));
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Produced>> produce(
+            String id,
+            TopicPartition partition,
+            ByteBuffer batch,
+            int timeoutMs,
+            Consumer<List<Integer>> onInvalid) {
+        return observed(cluster.produce(id, partition, batch, timeoutMs, onInvalid));
     }
 
     @Override

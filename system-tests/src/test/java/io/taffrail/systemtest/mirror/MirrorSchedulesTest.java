@@ -18,7 +18,10 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +117,53 @@ class MirrorSchedulesTest {
                 .hasSizeLessThan(100)
                 .map(ConsumerRecord::value)
                 .containsOnlyOnce("due");
+    }
+
+    @Test
+    void aStandbyDropsTheRecordsOfADeletedSchedule() throws Exception {
+        schedule(List.of("a", "b", "c"), _ -> "1d");
+        try (var _ = mirror()) {
+            soon().until(() -> pending(standbyNode, "jobs") == 4);
+            succeeds(
+                    TaffrailCommand.run(
+                            "topic", "delete", SCHEDULE, "--yes", "-b", primary.servers));
+            soon().until(() -> pending(standbyNode, "jobs") == 0);
+
+            schedule(List.of("new"), _ -> "1d");
+
+            soon().until(() -> pending(standbyNode, "jobs") == 1);
+        }
+        succeeds(standby.mirror("promote", "--force"));
+        soon().untilAsserted(() ->
+                assertThat(get(standbyNode, "jobs/scheduled").findValuesAsString("value"))
+                        .containsExactly("new"));
+    }
+
+    @Test
+    void noPatternSubscriptionReceivesPendingRecords() {
+        try (var consumer =
+                new KafkaConsumer<>(
+                        Map.<String, Object>of(
+                                "bootstrap.servers",
+                                primary.servers,
+                                "group.id",
+                                "g",
+                                "group.protocol",
+                                "consumer"),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
+            consumer.subscribe(new SubscriptionPattern(".*jobs"));
+            soon().until(() -> {
+                consumer.poll(Duration.ofMillis(100));
+                return !consumer.assignment().isEmpty();
+            });
+            assertThat(consumer.assignment()).extracting("topic").containsExactly("jobs");
+        }
+        assertThat(Program.run("kcat", "-L", "-b", primary.servers).output())
+                .contains("\"jobs\"")
+                .doesNotContain(SCHEDULE);
+        assertThat(Program.run("kcat", "-L", "-b", primary.servers, "-t", SCHEDULE).output())
+                .contains("with 1 partitions");
     }
 
     @Test

@@ -107,6 +107,10 @@ public final class EffectiveConfigs {
     /** The value that the topic would have with these overrides. */
     public ConfigValue topicValue(String topic, Map<String, String> own, ConfigKey key) {
         ConfigValue value = topicValue(own, key);
+        if (key.name().equals(TopicConfigs.MIN_INSYNC_REPLICAS)
+                && ScheduleTopics.is(image, topic)) {
+            return withOverrideOf(ScheduleTopics.targetOf(topic), own, value);
+        }
         Requirement required = StateTopicConfigs.requirement(image, topic, key.name());
         if (required == null || isElectedByEarlierRules(key)) {
             return value;
@@ -119,6 +123,18 @@ public final class EffectiveConfigs {
             raiseToTarget(topic, candidates);
         }
         return new ConfigValue(key, candidates);
+    }
+
+    /** A schedule is as durable as its topic, unless it has an override of its own. */
+    private ConfigValue withOverrideOf(String topic, Map<String, String> own, ConfigValue value) {
+        String name = value.key().name();
+        String inherited = image.configs(ConfigResource.topic(topic)).get(name);
+        if (inherited == null || own.containsKey(name)) {
+            return value;
+        }
+        var candidates = new ArrayList<>(value.candidates());
+        candidates.addFirst(new Candidate(name, inherited, ConfigSource.DEFAULT));
+        return new ConfigValue(value.key(), candidates);
     }
 
     /** A schedule accepts every record that its topic does. */

@@ -87,7 +87,7 @@ public final class StateTopicConfigs {
                                             "pending records could be lost"),
                             TopicConfigs.DELETE_RETENTION_MS,
                                     new Requirement(
-                                            Kind.EXACTLY,
+                                            Kind.AT_LEAST,
                                             Long.toString(ScheduleConfigs.TOMBSTONE_MS),
                                             "a gateway could miss a deletion"),
                             TopicConfigs.MESSAGE_TIMESTAMP_TYPE,

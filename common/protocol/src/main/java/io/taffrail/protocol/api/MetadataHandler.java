@@ -168,7 +168,10 @@ public final class MetadataHandler implements ApiHandler {
         boolean all = request.topics() == null || (version == 0 && request.topics().isEmpty());
         if (all) {
             for (TopicImage topic : image.topics()) {
-                response.topics().add(describe(topic, image));
+                // A pattern subscription of librdkafka would receive the pending records at once.
+                if (!ScheduleTopics.is(topic) || exchange.skipsInternalTopics()) {
+                    response.topics().add(describe(topic, image));
+                }
             }
         } else {
             for (MetadataRequestTopic topic : request.topics()) {

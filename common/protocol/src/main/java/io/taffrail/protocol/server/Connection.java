@@ -206,6 +206,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
     }
 
     @Override
+    public boolean skipsInternalTopics() {
+        return name.skipsInternalTopics();
+    }
+
+    @Override
     public long nanoTime() {
         return clock.nanoTime();
     }

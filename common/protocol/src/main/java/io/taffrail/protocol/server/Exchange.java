@@ -327,6 +327,12 @@ public final class Exchange {
         return Objects.requireNonNull(shared.leases);
     }
 
+    /** Whether the client is known not to consume internal topics that match a pattern. */
+    public boolean skipsInternalTopics() {
+        // Mirrors and backups do not name their software on every connection.
+        return connection.skipsInternalTopics() || clientId().startsWith("taffrail-");
+    }
+
     /** Whether a node sends this request for itself. */
     public boolean isFromNode() {
         return forwardedAccess == null

@@ -189,6 +189,11 @@ public final class MemoryConnection implements RequestSource {
     }
 
     @Override
+    public boolean skipsInternalTopics() {
+        return true;
+    }
+
+    @Override
     public long nanoTime() {
         return server.clock().nanoTime();
     }

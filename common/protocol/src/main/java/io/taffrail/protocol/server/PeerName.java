@@ -10,15 +10,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isOurSoftware whether it multiplexes independent requests on one connection
  * @param isNode whether its client id is also that of a broker or gateway
+ * @param skipsInternalTopics whether its pattern subscriptions are known to leave them out
  */
-record PeerName(boolean isOurSoftware, boolean isNode) {
+record PeerName(boolean isOurSoftware, boolean isNode, boolean skipsInternalTopics) {
 
-    static final PeerName UNKNOWN = new PeerName(false, false);
+    static final PeerName UNKNOWN = new PeerName(false, false, false);
 
     private static final Pattern NODE = Pattern.compile("(broker|gateway)-\\d{1,9}(@\\d{1,18})?");
 
     static PeerName of(ApiVersionsRequestData hello, @Nullable String clientId) {
         boolean isOurs = hello.clientSoftwareName().equals(ApiCatalog.SOFTWARE_NAME);
-        return new PeerName(isOurs, isOurs && clientId != null && NODE.matcher(clientId).matches());
+        return new PeerName(
+                isOurs,
+                isOurs && clientId != null && NODE.matcher(clientId).matches(),
+                isOurs || hello.clientSoftwareName().equals("apache-kafka-java"));
     }
 }

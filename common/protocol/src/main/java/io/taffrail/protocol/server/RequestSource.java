@@ -16,6 +16,9 @@ interface RequestSource {
     /** Whether the peer is another node. */
     boolean isInternal();
 
+    /** Whether the peer's pattern subscriptions are known to leave out internal topics. */
+    boolean skipsInternalTopics();
+
     void onDenied(Api api);
 
     InetSocketAddress peer();

@@ -21,6 +21,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
@@ -91,7 +92,12 @@ final class RebalanceDraft {
         }
         int factor = Objects.requireNonNullElse(request.replicationFactor(), 0);
         for (TopicImage topic : image.topics()) {
-            boolean isChosen = request.topics() == null || request.topics().contains(topic.name());
+            boolean isChosen =
+                    request.topics() == null
+                            || request.topics().contains(topic.name())
+                            || (ScheduleTopics.is(topic)
+                                    && request.topics()
+                                            .contains(ScheduleTopics.targetOf(topic.name())));
             for (PartitionImage each : topic.partitions()) {
                 boolean isMovable = isChosen && each.hasLeader();
                 if (!each.hasLeader()

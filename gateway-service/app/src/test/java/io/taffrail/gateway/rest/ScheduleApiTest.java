@@ -378,6 +378,45 @@ class ScheduleApiTest {
     }
 
     @Test
+    void manyRejectedRecordsCostTheValidOnesOneAttempt() throws Exception {
+        post("mixed", "first", "Deliver-After", "1d");
+        configure("__scheduled.mixed", "schedule.paused", "true");
+        String valid = "{\"key\":\"%s\",\"value\":null}\n";
+        String body =
+                valid.formatted("a")
+                        + "{\"value\":\"no schema\"}\n".repeat(200)
+                        + valid.formatted("b");
+        json(
+                http.post(
+                        "/topics/mixed/records?mode=record&deliver_after=0",
+                        body,
+                        "Content-Type",
+                        NDJSON),
+                202);
+        configure("mixed", "confluent.value.schema.validation", "true");
+
+        configure("__scheduled.mixed", "schedule.paused", "false");
+
+        JsonNode records = awaitDelivered("mixed", 2);
+        assertThat(texts(records, "key")).containsExactly("a", "b");
+        assertThat(records.get(1).path("offset").asLong())
+                .isEqualTo(records.get(0).path("offset").asLong() + 1);
+        assertThat(scheduled("mixed").path("failed").asInt()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"deliverAfter, deliver_after", "Deliver-At, deliver_at"})
+    void aMisspeltFieldIsRejected(String given, String intended) throws Exception {
+        var response =
+                http.post(
+                        "/topics/typo/records?mode=record",
+                        "{\"value\":1,\"" + given + "\":\"1h\"}");
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains(given, intended);
+    }
+
+    @Test
     void aSocketSchedulesTheRecordsOfItsFrames() throws Exception {
         var response = new CompletableFuture<String>();
         WebSocket socket =

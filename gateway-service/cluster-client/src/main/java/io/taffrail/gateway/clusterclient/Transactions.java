@@ -4,8 +4,10 @@ import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.clusterclient.PartitionWriter.Produced;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Transactions of a producer inside this gateway, using version 2 of the protocol (KIP-890):
@@ -43,6 +45,21 @@ public interface Transactions {
      */
     CompletableFuture<CallResult<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs);
+
+    /**
+     * As above.
+     *
+     * @param onInvalid receives the indexes of the records that the leader names as invalid, before
+     *     the result. Without any, the cause of a rejection can be any record
+     */
+    default CompletableFuture<CallResult<Produced>> produce(
+            String transactionalId,
+            TopicPartition partition,
+            ByteBuffer batch,
+            int timeoutMs,
+            Consumer<List<Integer>> onInvalid) {
+        return produce(transactionalId, partition, batch, timeoutMs);
+    }
 
     /** Commits a group's offsets as part of the transaction. */
     CompletableFuture<CallResult<GroupCalls.Committed>> commitOffsets(

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -51,6 +52,16 @@ public final class MemoryTransactions implements Transactions {
     public CompletableFuture<CallResult<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
         return completed(transactions.produce(transactionalId, partition, batch, timeoutMs));
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Produced>> produce(
+            String id,
+            TopicPartition partition,
+            ByteBuffer batch,
+            int timeoutMs,
+            Consumer<List<Integer>> onInvalid) {
+        return completed(transactions.produce(id, partition, batch, timeoutMs, onInvalid));
     }
 
     @Override

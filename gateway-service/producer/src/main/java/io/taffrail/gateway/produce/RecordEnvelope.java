@@ -13,6 +13,7 @@ import io.taffrail.schema.SchemaIdPrefix;
 import io.taffrail.schema.format.InputEncoder.Notation;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,6 +142,7 @@ public final class RecordEnvelope {
                 default -> {
                     keySchemaId = schemaId(fields, "key_schema_id", keySchemaId);
                     valueSchemaId = schemaId(fields, "value_schema_id", valueSchemaId);
+                    rejectMisspeltDelay(fields.name());
                     boolean isOther = fields.name().equals(other);
                     unknownField = unknownField == null && !isOther ? fields.name() : unknownField;
                 }
@@ -158,6 +160,19 @@ public final class RecordEnvelope {
                 new DataOrigin(keyNotation, keySchemaId),
                 new DataOrigin(valueNotation, valueSchemaId),
                 Delay.parse(Delay.Names.FIELDS, after, at, id, nowMs));
+    }
+
+    /** Ignoring such a field would deliver the record at once. */
+    private static void rejectMisspeltDelay(String name) throws Malformed {
+        if (name.regionMatches(true, 0, "deliver", 0, 7)) {
+            String rest =
+                    name.substring(7).toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
+            if (rest.equals("after") || rest.equals("at") || rest.equals("id")) {
+                throw new Malformed(
+                        "\"%s\" is not a field of a record: use \"deliver_%s\""
+                                .formatted(name, rest));
+            }
+        }
     }
 
     private static @Nullable String optionalText(JsonObject field) throws Malformed {

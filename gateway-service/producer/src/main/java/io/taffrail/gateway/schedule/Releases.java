@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -400,21 +399,25 @@ final class Releases {
         int number =
                 failure.isOf(topic) ? Objects.requireNonNull(failure.partition()).partition() : -1;
         boolean isRejected = number >= 0 && failure.isFinal();
-        Map<Boolean, List<Entry>> byBlame =
-                moves.stream()
-                        .collect(
-                                Collectors.partitioningBy(
-                                        move -> isRejected && move.copy().partition() == number,
-                                        Collectors.mapping(Move::entry, Collectors.toList())));
-        if (isRetry) {
-            retries.putBack(byBlame.getOrDefault(false, List.of()));
+        boolean areNamed = isRejected && !failure.invalid().isEmpty();
+        List<Entry> blamed = new ArrayList<>();
+        List<Entry> others = new ArrayList<>();
+        for (int i = 0; i < moves.size(); i++) {
+            Move move = moves.get(i);
+            boolean isBlamed =
+                    areNamed
+                            ? failure.invalid().contains(i)
+                            : isRejected && move.copy().partition() == number;
+            (isBlamed ? blamed : others).add(move.entry());
         }
-        if (isRejected) {
-            retries.reject(
-                    byBlame.getOrDefault(true, List.of()),
-                    isRetry,
-                    failure.why().message(),
-                    stopwatchMs());
+        if (isRetry) {
+            retries.putBack(others);
+        }
+        String why = failure.why().message();
+        if (areNamed) {
+            blamed.forEach(entry -> retries.reject(List.of(entry), isRetry, why, stopwatchMs()));
+        } else if (isRejected) {
+            retries.reject(blamed, isRetry, why, stopwatchMs());
         } else if (number >= 0) {
             targets.onFailure(number, failure.why().message(), stopwatchMs());
         }

@@ -10,8 +10,8 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when failed records are tried again. A broker rejects a whole batch for one record, so
- * the records of a rejected batch are tried in halves. Deterministic, without I/O.
+ * Decides when failed records are tried again. A broker rejects a whole batch for one record, and
+ * if it does not name that record, the batch is tried in halves. Deterministic, without I/O.
  */
 final class Retries {
 

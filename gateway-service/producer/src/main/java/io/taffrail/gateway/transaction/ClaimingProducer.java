@@ -7,6 +7,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +46,9 @@ public final class ClaimingProducer {
      * A transaction that has not committed, or of which that is unknown.
      *
      * @param partition the one that rejected its records, or null
+     * @param invalid the indexes of the write's records that it has named as the cause, if any
      */
-    public record Failure(Rejection why, @Nullable TopicPartition partition) {
+    public record Failure(Rejection why, @Nullable TopicPartition partition, Set<Integer> invalid) {
 
         /** Whether the partition would reject the same records again. */
         public boolean isFinal() {
@@ -132,11 +134,17 @@ public final class ClaimingProducer {
                     }
                 };
         var work = new GatheredWrites(List.of(write), producer, ports.batchBytesMax());
-        new TransactionRun(ports, id(), producer, work, last, ended -> onEnd.accept(settle(ended)))
+        new TransactionRun(
+                        ports,
+                        id(),
+                        producer,
+                        work,
+                        last,
+                        ended -> onEnd.accept(settle(ended, work)))
                 .startAfter(first, onObjection -> claim.check(first.firstOffset(), onObjection));
     }
 
-    private @Nullable Failure settle(TransactionEnd ended) {
+    private @Nullable Failure settle(TransactionEnd ended, GatheredWrites work) {
         identity = ended.next();
         if (ended.result() == TransactionEnd.Result.BLOCKED) {
             useNextId();
@@ -147,6 +155,15 @@ public final class ClaimingProducer {
             identity = null;
         }
         TransactionFailure failure = ended.failure();
-        return failure == null ? null : new Failure(failure.why(), failure.partition());
+        if (failure == null) {
+            return null;
+        }
+        Set<Integer> invalid =
+                work.partitions().stream()
+                        .filter(part -> part.partition().equals(failure.partition()))
+                        .map(PartitionRecords::invalid)
+                        .findFirst()
+                        .orElse(Set.of());
+        return new Failure(failure.why(), failure.partition(), invalid);
     }
 }

@@ -10,6 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The batches that a transaction writes to one partition, sent one at a time, and the write that
@@ -29,6 +31,9 @@ public final class PartitionRecords {
 
     private int count;
     private int finishedCount;
+
+    /** Set by the thread that receives a response. */
+    private volatile Set<Integer> invalid = Set.of();
 
     private static final class Batch {
         final ByteBuffer bytes;
@@ -104,6 +109,22 @@ public final class PartitionRecords {
     void written(int batch, Produced at) {
         batches.get(batch).baseOffset = at.baseOffset();
         batches.get(batch).logAppendTimeMs = at.logAppendTimeMs();
+    }
+
+    void onInvalid(int batch, List<Integer> indexes) {
+        int first = batches.get(batch).firstRecord;
+        invalid =
+                indexes.isEmpty()
+                        ? Set.of()
+                        : indexes.stream()
+                                .filter(index -> index >= 0 && index < count - first)
+                                .map(index -> owners[2 * (first + index) + 1])
+                                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The records that the last response named as invalid, by their numbers in their write. */
+    Set<Integer> invalid() {
+        return invalid;
     }
 
     /** The offset of the first record. Valid once it is written. */

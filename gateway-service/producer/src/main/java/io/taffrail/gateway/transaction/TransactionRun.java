@@ -191,7 +191,8 @@ final class TransactionRun {
                                         id,
                                         part.partition(),
                                         part.batch(batch),
-                                        ports.limits().requestTimeoutMs()),
+                                        ports.limits().requestTimeoutMs(),
+                                        invalid -> part.onInvalid(batch, invalid)),
                 retryUntilNs,
                 at -> {
                     part.written(batch, at);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
@@ -127,6 +128,16 @@ final class WireTransactions implements Transactions {
     @Override
     public CompletableFuture<CallResult<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
+        return produce(transactionalId, partition, batch, timeoutMs, _ -> {});
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Produced>> produce(
+            String transactionalId,
+            TopicPartition partition,
+            ByteBuffer batch,
+            int timeoutMs,
+            Consumer<List<Integer>> onInvalid) {
         return switch (leaders.of(partition)) {
             case CallResult.Failure<Leader>(var rejected) ->
                     CompletableFuture.completedFuture(CallResult.failure(rejected));
@@ -144,12 +155,20 @@ final class WireTransactions implements Transactions {
                                             .setTransactionalId(transactionalId),
                                     timeoutMs + WirePartitions.GRACE_MS,
                                     ProduceResponseData.class)
-                            .handle((response, failure) ->
-                                    failure == null
-                                            ? WirePartitions.produced(response, partition)
-                                            : CallErrors.unreachable(
-                                                    failure, "the leader of " + partition));
+                            .handle((response, failure) -> {
+                                if (failure != null) {
+                                    return CallErrors.unreachable(
+                                            failure, "the leader of " + partition);
+                                }
+                                onInvalid.accept(invalidIn(response));
+                                return WirePartitions.produced(response, partition);
+                            });
         };
+    }
+
+    private static List<Integer> invalidIn(ProduceResponseData response) {
+        var result = response.responses().iterator().next().partitionResponses().getFirst();
+        return result.recordErrors().stream().map(each -> each.batchIndex()).toList();
     }
 
     @Override

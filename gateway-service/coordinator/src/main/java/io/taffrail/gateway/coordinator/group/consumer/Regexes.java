@@ -6,6 +6,7 @@ import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.RegexResolve
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.RegexResolved.Resolution;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -63,7 +64,11 @@ final class Regexes {
     static Resolution resolve(String regex, Predicate<String> isVisible, Turn<GroupEntry> turn)
             throws UnusableRegex {
         List<String> names =
-                turn.image().topics().stream().map(TopicImage::name).filter(isVisible).toList();
+                turn.image().topics().stream()
+                        .filter(topic -> !ScheduleTopics.is(topic))
+                        .map(TopicImage::name)
+                        .filter(isVisible)
+                        .toList();
         return new Resolution(
                 TopicRegex.parse(regex).matching(names), turn.image().appliedIndex(), turn.nowMs());
     }
