@@ -1,9 +1,9 @@
 package io.taffrail.broker.api;
 
-import io.taffrail.kernel.config.DeletionProtection;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.RecordsDeleted;
+import io.taffrail.kernel.config.DeletionProtection;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;

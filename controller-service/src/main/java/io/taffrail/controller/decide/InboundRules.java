@@ -3,18 +3,18 @@ package io.taffrail.controller.decide;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.Rejected;
-import io.taffrail.kernel.access.AccessImage;
-import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.machine.Decision;
-import io.taffrail.kernel.metadata.MetadataEvent;
-import java.util.List;
-import java.util.Objects;
-import io.taffrail.kernel.access.AccessChange.ChangeInbound;
-import io.taffrail.kernel.access.InboundEndpoint;
-import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
+import io.taffrail.kernel.access.AccessChange.ChangeInbound;
+import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.access.InboundEndpoint;
+import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.machine.Decision;
+import io.taffrail.kernel.metadata.MetadataEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * Prevents concurrent changes to an inbound endpoint from overwriting each other. Gateways validate

@@ -1,12 +1,11 @@
 package io.taffrail.controller.projection;
 
-import io.taffrail.kernel.access.InboundEndpoint;
-import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.controller.projection.MetadataHistory.Description;
 import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.access.Webhook;
@@ -17,6 +16,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
 import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.Audited;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;

@@ -1,6 +1,7 @@
 package io.taffrail.kernel.config;
 
 import static io.taffrail.kernel.config.ConfigConstraint.any;
+
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;

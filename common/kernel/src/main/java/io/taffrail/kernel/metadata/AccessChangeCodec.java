@@ -1,9 +1,8 @@
 package io.taffrail.kernel.metadata;
 
-import io.taffrail.kernel.access.InboundEndpoint;
-import io.taffrail.kernel.access.AccessChange.ChangeInbound;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.AccessChange.ChangeInbound;
 import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
 import io.taffrail.kernel.access.AccessChange.CreateKey;
 import io.taffrail.kernel.access.AccessChange.CreateTokenSecret;
@@ -13,6 +12,7 @@ import io.taffrail.kernel.access.AccessChange.SetMembership;
 import io.taffrail.kernel.access.AccessChange.SignOut;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Webhook;
 import java.util.List;

@@ -1,10 +1,9 @@
 package io.taffrail.kernel.metadata;
 
-import io.taffrail.kernel.access.InboundEndpoint;
-import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.QuotaEntity;
@@ -19,6 +18,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
 import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.Audited;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;

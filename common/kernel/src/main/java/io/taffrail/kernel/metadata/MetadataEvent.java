@@ -1,10 +1,10 @@
 package io.taffrail.kernel.metadata;
 
-import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.access.Webhook;

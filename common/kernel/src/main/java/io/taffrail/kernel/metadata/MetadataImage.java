@@ -1,6 +1,5 @@
 package io.taffrail.kernel.metadata;
 
-import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.fault.Invariant;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
@@ -13,6 +12,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.ClusterCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;

@@ -1,9 +1,9 @@
 package io.taffrail.kernel.metadata;
 
-import java.util.List;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.Webhook;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.admin;
 
-import io.taffrail.kernel.config.DeletionProtection;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -11,6 +10,7 @@ import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.kernel.config.DeletionProtection;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.admin;
 
-import java.util.ArrayList;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.admin.Resources.Listing;
 import io.taffrail.gateway.admin.Resources.Topic;

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.app;
 
-import io.taffrail.gateway.rest.inbound.InboundAdministration;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.admin.Cluster;
@@ -31,6 +30,7 @@ import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.TopicsServlet;
 import io.taffrail.gateway.rest.connection.HttpStreams;
+import io.taffrail.gateway.rest.inbound.InboundAdministration;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.schedule.ScheduleEndpoint;
 import io.taffrail.gateway.rest.v2.ConsumersServlet;

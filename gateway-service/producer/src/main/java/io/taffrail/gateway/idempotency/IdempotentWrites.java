@@ -1,6 +1,5 @@
 package io.taffrail.gateway.idempotency;
 
-import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterAdmin;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
@@ -13,6 +12,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.KeyedOutcome;
 import io.taffrail.protocol.wire.KeyedWrite;
 import java.util.Optional;

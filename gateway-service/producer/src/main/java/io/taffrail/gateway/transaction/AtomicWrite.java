@@ -1,12 +1,12 @@
 package io.taffrail.gateway.transaction;
 
-import java.util.function.UnaryOperator;
 import io.taffrail.gateway.clusterclient.Committer;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Records and offsets that are committed atomically.

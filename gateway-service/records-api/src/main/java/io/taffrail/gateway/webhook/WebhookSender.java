@@ -1,13 +1,12 @@
 package io.taffrail.gateway.webhook;
 
-import io.taffrail.gateway.trace.TraceContext;
-import java.util.Objects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.certificate.TrustedAuthorities;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.Message;
+import io.taffrail.gateway.trace.TraceContext;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.ConnectionFailures;
@@ -21,6 +20,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

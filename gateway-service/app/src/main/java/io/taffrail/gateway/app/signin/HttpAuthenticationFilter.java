@@ -1,12 +1,12 @@
 package io.taffrail.gateway.app.signin;
 
-import io.taffrail.gateway.http.route.RouteTable;
-import io.taffrail.kernel.access.Caller;
-import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.CallerPermissions;
+import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.ProxyErrors;
+import io.taffrail.gateway.http.route.RouteTable;
+import io.taffrail.kernel.access.Caller;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

@@ -4,6 +4,7 @@ import static io.taffrail.gateway.http.ProblemException.orProblem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.body.RequestBody;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -38,7 +39,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import io.taffrail.gateway.body.RequestBody;
 
 /**
  * One POST to an inbound endpoint: it is verified, written once, and reported. Nothing is logged,

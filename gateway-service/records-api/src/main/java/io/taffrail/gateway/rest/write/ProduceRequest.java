@@ -1,7 +1,7 @@
 package io.taffrail.gateway.rest.write;
 
-import io.taffrail.gateway.filter.HeaderNames;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.filter.HeaderNames;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;

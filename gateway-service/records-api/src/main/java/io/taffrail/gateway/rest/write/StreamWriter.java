@@ -1,7 +1,5 @@
 package io.taffrail.gateway.rest.write;
 
-import java.util.function.UnaryOperator;
-import java.util.ArrayList;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.Problem;
@@ -17,8 +15,10 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes the records of a request body of unknown length. When too many are in flight, or the

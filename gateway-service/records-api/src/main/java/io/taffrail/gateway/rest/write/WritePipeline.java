@@ -1,6 +1,5 @@
 package io.taffrail.gateway.rest.write;
 
-import io.taffrail.gateway.trace.TraceContext;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.access.CallerAccess;
@@ -20,6 +19,7 @@ import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.rest.connection.HttpStreams;
+import io.taffrail.gateway.trace.TraceContext;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.AtomicWriteValidator;
 import io.taffrail.gateway.transaction.RecordPositions;
