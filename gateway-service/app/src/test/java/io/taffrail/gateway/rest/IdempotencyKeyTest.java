@@ -207,6 +207,7 @@ class IdempotencyKeyTest {
                         "DELETE /topics/{topic}/records",
                         "PUT /topics/{topic}/table/{key}",
                         "DELETE /topics/{topic}/table/{key}",
+                        "POST /inbound/{endpoint}",
                         "POST /transactions",
                         "POST /v3/clusters/{cluster}/topics/{topic}/records",
                         "POST /v3/clusters/{cluster}/topics/{topic}/records:batch");
