@@ -6,7 +6,6 @@ import io.taffrail.faults.WriteOperation.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Schedules records with idempotency keys, and cancels some of them at about their time. A
@@ -73,8 +72,9 @@ record ScheduledWrites(RecordedTopic topic) {
 
     void checkDrained(CheckResult result) {
         try (var http = topic.endpoints().http()) {
-            JsonNode counts = http.get(path("scheduled?limit=0"));
-            if (counts.path("pending").asLong(-1) != 0) {
+            Response counts =
+                    http.send("GET", path("scheduled?limit=0"), "", "Accept", "application/json");
+            if (counts.status() != 200 || counts.number("pending", 0) != 0) {
                 result.add(
                         Violation.NOT_DRAINED,
                         "the schedule of " + topic.name() + " reports " + counts,

@@ -113,14 +113,19 @@ public final class WebServerTls
     public @Nullable SSLContext ofClient() {
         Ssl ssl = server.getSsl();
         String bundle = bundle(ssl);
-        if (ssl == null || bundle == null) {
+        if (ssl == null || !ssl.isEnabled()) {
             return null;
         }
-        SslBundle own = bundles.getBundle(bundle);
+        SslBundle own =
+                bundle == null
+                        ? CheckedBundles.checkedAtStart(WebServerSslBundle.get(ssl), null)
+                        : bundles.getBundle(bundle);
         var trust = new PeerTrust(own);
-        bundles.addBundleUpdateHandler(bundle, trust::update);
         var keys = new PeerKeys(own, ssl.getClientAuth() == Ssl.ClientAuth.NEED);
-        bundles.addBundleUpdateHandler(bundle, keys::update);
+        if (bundle != null) {
+            bundles.addBundleUpdateHandler(bundle, trust::update);
+            bundles.addBundleUpdateHandler(bundle, keys::update);
+        }
         try {
             SSLContext context = SSLContext.getInstance(own.getProtocol());
             context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
