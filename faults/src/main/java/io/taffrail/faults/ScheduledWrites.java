@@ -70,15 +70,20 @@ record ScheduledWrites(RecordedTopic topic) {
         return "/topics/" + topic.name() + "/" + rest;
     }
 
+    /** Asks every gateway, because all but the owner must forward the request. */
     void checkDrained(CheckResult result) {
-        try (var http = topic.endpoints().http()) {
-            Response counts =
-                    http.send("GET", path("scheduled?limit=0"), "", "Accept", "application/json");
-            if (counts.status() != 200 || counts.number("pending", 0) != 0) {
-                result.add(
-                        Violation.NOT_DRAINED,
-                        "the schedule of " + topic.name() + " reports " + counts,
-                        System.nanoTime());
+        for (String gateway : topic.endpoints().gateways()) {
+            try (var http = new FailoverHttpClient(List.of(gateway))) {
+                Response counts =
+                        http.send(
+                                "GET", path("scheduled?limit=0"), "", "Accept", "application/json");
+                if (counts.status() != 200 || counts.number("pending", 0) != 0) {
+                    result.add(
+                            Violation.NOT_DRAINED,
+                            "%s reports %s for the schedule of %s"
+                                    .formatted(gateway, counts, topic.name()),
+                            System.nanoTime());
+                }
             }
         }
     }
