@@ -7,12 +7,14 @@ import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.kafka.TopicChanges;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import io.taffrail.kernel.runtime.Moment;
@@ -115,9 +117,13 @@ public final class Promotion {
         Router.Metadata target = clusters.connect();
         Layout source = clusters.source().layout();
         List<MirroredTopic> selected =
-                MirroredTopic.allIn(target).stream()
-                        .filter(topic -> topic.isFrom(source) && options.selects(topic.name()))
-                        .toList();
+                withoutCancelled(
+                        MirroredTopic.allIn(target).stream()
+                                .filter(topic ->
+                                        topic.isFrom(source) && options.selects(topic.name()))
+                                .toList(),
+                        source,
+                        isDryRun);
         requireAny(selected, options, "from cluster " + source.clusterId());
         List<MirroredTopic> topics =
                 selected.stream().filter(topic -> !topic.isPromoted()).toList();
@@ -204,7 +210,7 @@ public final class Promotion {
                             .toList();
             ForcedPromotion.reserveSchemaIds(clusters.router(), fence, topics, unfinished, run);
             schedules.handOver();
-            endpoints.handOver();
+            endpoints.handOver(options.withUsers());
             fence.promote(topics, statuses);
             tasks.stop();
             promoted.remember(selected, statuses);
@@ -212,6 +218,43 @@ public final class Promotion {
             noteWebhooks(names);
             return topics;
         }
+    }
+
+    /** Deletes the schedules that the source has deleted while no mirror was running. */
+    private List<MirroredTopic> withoutCancelled(
+            List<MirroredTopic> topics, Layout source, boolean isDryRun) {
+        Set<String> continued =
+                topics.stream()
+                        .filter(topic -> !topic.isPromoted() && topic.in(source) != null)
+                        .map(MirroredTopic::name)
+                        .collect(Collectors.toSet());
+        List<MirroredTopic> cancelled =
+                topics.stream()
+                        .filter(topic ->
+                                ScheduleTopics.is(topic.image())
+                                        && !topic.isPromoted()
+                                        && topic.in(source) == null
+                                        && continued.contains(
+                                                ScheduleTopics.targetOf(topic.name())))
+                        .toList();
+        if (!isDryRun && !cancelled.isEmpty()) {
+            var changes = new TopicChanges(clusters.router());
+            Map<String, String> rejected =
+                    clusters.router()
+                            .retry(
+                                    "delete the cancelled schedules",
+                                    () ->
+                                            changes.delete(
+                                                    cancelled.stream()
+                                                            .map(MirroredTopic::image)
+                                                            .toList()));
+            if (!rejected.isEmpty()) {
+                throw new CopyException(
+                        "%s, because the source has cancelled the records of these schedules. Delete them in the target: %s",
+                        outcome, rejected);
+            }
+        }
+        return topics.stream().filter(topic -> !cancelled.contains(topic)).toList();
     }
 
     private void requireAllTopics(List<MirroredTopic> mirrored) {
@@ -496,9 +539,26 @@ public final class Promotion {
                     problemsOf(views.stream().filter(PartitionCopies.View::isStopped).toList()));
             Map<String, String> open = new LinkedHashMap<>();
             sourceEnds.keySet().forEach(each -> open.put(each.toString(), each.topic()));
+            Set<String> stopped =
+                    views.stream()
+                            .filter(PartitionCopies.View::isStopped)
+                            .map(view -> view.target().topic())
+                            .collect(Collectors.toSet());
             for (PartitionCopies.View view : views) {
                 String name = view.target().toString();
-                if (view.isStopped() || isComplete(view, ends.getOrDefault(name, 0L))) {
+                String topic = view.target().topic();
+                boolean isStranded =
+                        ScheduleTopics.hasPrefix(topic)
+                                && stopped.contains(ScheduleTopics.targetOf(topic));
+                if (isStranded) {
+                    clusters.notes()
+                            .add(
+                                    "Schedule %s has stopped with its topic. It can lack later records, and deliver others again."
+                                            .formatted(topic));
+                }
+                if (isStranded
+                        || view.isStopped()
+                        || isComplete(view, ends.getOrDefault(name, 0L))) {
                     open.remove(name);
                 }
             }

@@ -88,13 +88,21 @@ final class SourceEndpoints implements AutoCloseable {
                                 });
     }
 
-    /** From now on, the target may accept their events. */
-    void handOver() {
+    /**
+     * From now on, the target may accept their events.
+     *
+     * @param areCopied whether the target has the endpoints
+     */
+    void handOver(boolean areCopied) {
         if (!paused.isEmpty()) {
             clusters.notes()
                     .add(
-                            "These stay paused in the source, and return 503. Route their URLs to the target now: %s."
-                                    .formatted(names()));
+                            "These stay paused in the source, and return 503. %s: %s."
+                                    .formatted(
+                                            areCopied
+                                                    ? "Route their URLs to the target now"
+                                                    : "--without-users does not copy them, so create them in the target, and give their senders the new URLs",
+                                            names()));
         }
         paused.clear();
     }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -140,6 +141,47 @@ class MirrorSchedulesTest {
     }
 
     @Test
+    void aPromotionDropsTheRecordsThatWereCancelledWhileNoMirrorRan() throws Exception {
+        try (var _ = mirror()) {
+            soon().until(() -> pending(standbyNode, "jobs") == 1);
+        }
+        succeeds(TaffrailCommand.run("topic", "delete", SCHEDULE, "--yes", "-b", primary.servers));
+
+        succeeds(promote());
+
+        soon().until(() -> pending(standbyNode, "jobs") == 0);
+    }
+
+    @Test
+    void aForcedPromotionDoesNotWaitForTheScheduleOfADivergedTopic() throws Exception {
+        restartPrimary("primary", "older");
+        primary.write("jobs", 3);
+        try (var _ = mirror()) {
+            standby.awaitCopyOf(primary, "jobs");
+            soon().until(() -> pending(standbyNode, "jobs") == 1);
+        }
+        restartPrimary("older", "unused");
+        primary.write("jobs", 5);
+        schedule(List.of("stranded"), _ -> "1d");
+
+        succeeds(standby.mirror("promote", "--source", primary.servers, "--force", "--idle", "1s"));
+
+        assertThat(standby.read("jobs")).hasSize(3);
+        soon().until(() -> pending(standbyNode, "jobs") >= 1);
+    }
+
+    /** Copies the data in between. */
+    private void restartPrimary(String data, String copy) throws Exception {
+        primary.close();
+        primaryNode.close();
+        FileSystemUtils.copyRecursively(directory.resolve(data), directory.resolve(copy));
+        primaryNode =
+                Standalone.start(
+                        new UpOptions(directory.resolve(data), 0, 0, "127.0.0.1", Map.of()));
+        primary = new Clients(primaryNode.bootstrapServers());
+    }
+
+    @Test
     void noPatternSubscriptionReceivesPendingRecords() {
         try (var consumer =
                 new KafkaConsumer<>(
@@ -159,7 +201,15 @@ class MirrorSchedulesTest {
             });
             assertThat(consumer.assignment()).extracting("topic").containsExactly("jobs");
         }
-        assertThat(Program.run("kcat", "-L", "-b", primary.servers).output())
+        assertThat(
+                        Program.run(
+                                        "kcat",
+                                        "-L",
+                                        "-b",
+                                        primary.servers,
+                                        "-X",
+                                        "client.id=taffrail-demo")
+                                .output())
                 .contains("\"jobs\"")
                 .doesNotContain(SCHEDULE);
         assertThat(Program.run("kcat", "-L", "-b", primary.servers, "-t", SCHEDULE).output())

@@ -10,6 +10,7 @@ import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.Requester;
 import java.net.InetSocketAddress;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.errors.ApiException;
@@ -24,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * so code that needs them after the response must retain the frame.
  */
 public final class Exchange {
+
+    private static final Set<String> OWN_TOOLS =
+            Set.of("taffrail-mirror", "taffrail-backup", "taffrail-cli");
 
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
 
@@ -330,7 +334,7 @@ public final class Exchange {
     /** Whether the client is known not to consume internal topics that match a pattern. */
     public boolean skipsInternalTopics() {
         // Mirrors and backups do not name their software on every connection.
-        return connection.skipsInternalTopics() || clientId().startsWith("taffrail-");
+        return connection.skipsInternalTopics() || OWN_TOOLS.contains(clientId());
     }
 
     /** Whether a node sends this request for itself. */
