@@ -1,13 +1,13 @@
 package io.taffrail.bench.load;
 
 import io.taffrail.bench.LoadOptions;
-import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -62,7 +62,7 @@ public final class ScheduleLoad {
     private void steady(int records) throws IOException, InterruptedException {
         List<Integer> order = new ArrayList<>(IntStream.range(0, records).boxed().toList());
         Collections.shuffle(order, new Random(1));
-        long firstMs = Clock.system().nowMs() + 5_000;
+        long firstMs = Clock.systemUTC().millis() + 5_000;
         post(records, i -> firstMs + order.get(i), true);
         long[] lateMs;
         try (var consumer = consumer(firstMs)) {
@@ -81,7 +81,7 @@ public final class ScheduleLoad {
     private void burst(int records) throws IOException, InterruptedException {
         for (int round = 0; round < 5; round++) {
             long postedMs = post(records, _ -> 0, false);
-            long dueMs = Clock.system().nowMs() + 4_000 + 4 * postedMs;
+            long dueMs = Clock.systemUTC().millis() + 4_000 + 4 * postedMs;
             post(records, _ -> dueMs, true);
             try (var consumer = consumer(dueMs)) {
                 long deliveredMs = receive(consumer, records)[records - 1];
@@ -95,7 +95,7 @@ public final class ScheduleLoad {
     /** The records are due at random times of the next year, after tomorrow. */
     private void fill(int records) throws IOException, InterruptedException {
         var random = new Random(1);
-        long firstMs = Clock.system().nowMs() + DAY_MS;
+        long firstMs = Clock.systemUTC().millis() + DAY_MS;
         System.out.println(
                 "fill_ms=" + post(records, _ -> firstMs + random.nextLong(365 * DAY_MS), true));
     }
@@ -147,7 +147,7 @@ public final class ScheduleLoad {
         consumer.assign(List.of(partition));
         consumer.seekToEnd(List.of(partition));
         consumer.position(partition);
-        if (Clock.system().nowMs() >= firstMs) {
+        if (Clock.systemUTC().millis() >= firstMs) {
             consumer.close();
             throw new IOException(
                     "the records were due before all were scheduled: use fewer, or an idle machine");
@@ -165,7 +165,7 @@ public final class ScheduleLoad {
                 throw new IOException("only " + count + " of " + records + " records have arrived");
             }
             var polled = consumer.poll(Duration.ofSeconds(1));
-            long nowMs = Clock.system().nowMs();
+            long nowMs = Clock.systemUTC().millis();
             for (var record : polled) {
                 lateMs[count++] = nowMs - Long.parseLong(record.value().strip());
             }
