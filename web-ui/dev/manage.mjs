@@ -252,7 +252,7 @@ const STEPS = {
     await button("Create endpoint").click();
     await dialog()
       .getByLabel(/^Topic/)
-      .fill("orders");
+      .fill("pushes");
     await dialog().getByLabel(/^Name/).fill("pushes");
     await isAccessible("the dialog that creates an inbound endpoint");
     await dialog().getByRole("button", { name: "Create endpoint" }).click();

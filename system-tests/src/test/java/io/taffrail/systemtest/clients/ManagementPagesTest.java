@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A browser manages topics, queues, webhooks and broker settings, and axe checks the accessibility
- * of each new page.
+ * A browser manages topics, queues, webhooks, inbound endpoints and broker settings, and axe checks
+ * the accessibility of each new page.
  */
 @Tag("system")
 class ManagementPagesTest {
@@ -19,6 +19,8 @@ class ManagementPagesTest {
     private static final int SCRIPT_S_MAX = 280;
 
     private static final String ONE_REPLICA = "[offsets.topic.replication.factor]=1";
+
+    private static final String FOR_KEYS = "[transaction.state.log.replication.factor]=1";
 
     @TempDir Path directory;
 
@@ -28,8 +30,12 @@ class ManagementPagesTest {
         Installed.assumeChromium();
         try (var services =
                 new ServicesInProcess(
-                                directory, "--taffrail.controller.broker-defaults" + ONE_REPLICA)
-                        .broker("--taffrail.broker.kafka" + ONE_REPLICA)) {
+                                directory,
+                                "--taffrail.controller.broker-defaults" + ONE_REPLICA,
+                                "--taffrail.controller.broker-defaults" + FOR_KEYS)
+                        .broker(
+                                "--taffrail.broker.kafka" + ONE_REPLICA,
+                                "--taffrail.broker.kafka" + FOR_KEYS)) {
             Program script =
                     Program.runWithin(
                             SCRIPT_S_MAX,
@@ -40,6 +46,8 @@ class ManagementPagesTest {
                                     + services.gateway(
                                                     "--taffrail.gateway.broker-properties"
                                                             + ONE_REPLICA,
+                                                    "--taffrail.gateway.broker-properties"
+                                                            + FOR_KEYS,
                                                     "--taffrail.gateway.webhook-targets=http://127.0.0.1:*")
                                             .httpAddresses()
                                             .getLast());

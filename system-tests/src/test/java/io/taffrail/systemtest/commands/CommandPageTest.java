@@ -267,7 +267,8 @@ class CommandPageTest {
     private static String run(String... words) {
         List<String> command = new ArrayList<>(List.of(words));
         boolean asksHttp =
-                List.of("cluster", "broker", "stray", "transaction", "schema").contains(words[0])
+                List.of("cluster", "broker", "stray", "transaction", "schema", "inbound")
+                                .contains(words[0])
                         || String.join(" ", words).startsWith("topic import");
         if (!asksHttp) {
             command.addAll(List.of("-b", node.bootstrapServers()));
