@@ -59,7 +59,7 @@ public final class OriginFilter extends HttpFilter {
 
     private void filter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        // Its secret authenticates the request, whoever sends it.
+        // Its secret authenticates the request, regardless of its origin.
         if (RouteTable.isInbound(request)) {
             WebHookHandshake.addConsent(request, response);
             chain.doFilter(request, response);

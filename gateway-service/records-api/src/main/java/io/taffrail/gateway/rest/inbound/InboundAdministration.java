@@ -162,7 +162,7 @@ public final class InboundAdministration {
     }
 
     /**
-     * The caller becomes the creator, so nobody can choose a secret that writes as another user.
+     * The caller becomes the creator, so a user cannot choose a secret that writes as another.
      */
     private void apply(
             HttpCall call,
