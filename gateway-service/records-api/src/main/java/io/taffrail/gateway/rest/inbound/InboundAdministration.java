@@ -161,9 +161,7 @@ public final class InboundAdministration {
         apply(call, before.id(), before, change);
     }
 
-    /**
-     * The caller becomes the creator, so a user cannot choose a secret that writes as another.
-     */
+    /** The caller becomes the creator, so a user cannot choose a secret that writes as another. */
     private void apply(
             HttpCall call,
             InboundEndpoint.Id id,
