@@ -1,8 +1,6 @@
 package io.taffrail.copy.kafka;
 
 import io.taffrail.kernel.metadata.ConfigResource;
-import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.WireIds;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -15,9 +13,6 @@ import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartiti
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsRequestData;
-import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -57,23 +52,6 @@ public final class TopicChanges {
                             .topics()) {
                 if (result.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code()) {
                     note(rejected, result.name(), result.errorCode(), result.errorMessage());
-                }
-            }
-        }
-        return rejected;
-    }
-
-    /** By id, so that it spares a newer topic of the same name. */
-    public Map<String, String> delete(Collection<TopicImage> topics) throws IOException {
-        Map<String, String> rejected = new TreeMap<>();
-        for (TopicImage topic : topics) {
-            var request = new DeleteTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
-            request.topics().add(new DeleteTopicState().setTopicId(WireIds.wire(topic.id())));
-            for (var result :
-                    router.send(router.anyBroker(), request, 6, DeleteTopicsResponseData.class)
-                            .responses()) {
-                if (result.errorCode() != Errors.UNKNOWN_TOPIC_ID.code()) {
-                    note(rejected, topic.name(), result.errorCode(), result.errorMessage());
                 }
             }
         }

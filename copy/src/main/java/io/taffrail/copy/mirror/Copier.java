@@ -7,7 +7,6 @@ import io.taffrail.copy.kafka.PublicCluster.Setting;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.kafka.TopicChanges;
 import io.taffrail.copy.run.Run;
-import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
@@ -272,26 +271,7 @@ final class Copier implements AutoCloseable {
                                         .formatted(topic, why)));
         plan.omitted.putAll(changes.create(plan.created, false));
         plan.omitted.forEach((topic, why) -> omissions.add(omission(topic, why)));
-        boolean hasDeleted = deleteCancelled(plan, omissions);
-        return hasDeleted
-                || !plan.changed.isEmpty()
-                || !plan.grown.isEmpty()
-                || !plan.created.isEmpty();
-    }
-
-    /** Deleting a schedule cancels its records, so a promotion must not find them. */
-    private boolean deleteCancelled(TopicPlan plan, List<String> omissions) throws IOException {
-        // A promotion has already chosen its topics, and reports such a schedule as stopped.
-        List<TopicImage> schedules =
-                plan.cancelled.stream()
-                        .filter(each -> reporter != null && isSelected.test(each.name()))
-                        .toList();
-        changes.delete(schedules)
-                .forEach((schedule, why) ->
-                        omissions.add(
-                                "Schedule %s has records that the source has cancelled. Delete it in the target: %s"
-                                        .formatted(schedule, why)));
-        return !schedules.isEmpty();
+        return !plan.changed.isEmpty() || !plan.grown.isEmpty() || !plan.created.isEmpty();
     }
 
     static String omission(String topic, String reason) {

@@ -7,7 +7,6 @@ import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
-import io.taffrail.copy.kafka.TopicChanges;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.access.Webhook;
@@ -117,13 +116,9 @@ public final class Promotion {
         Router.Metadata target = clusters.connect();
         Layout source = clusters.source().layout();
         List<MirroredTopic> selected =
-                withoutCancelled(
-                        MirroredTopic.allIn(target).stream()
-                                .filter(topic ->
-                                        topic.isFrom(source) && options.selects(topic.name()))
-                                .toList(),
-                        source,
-                        isDryRun);
+                MirroredTopic.allIn(target).stream()
+                        .filter(topic -> topic.isFrom(source) && options.selects(topic.name()))
+                        .toList();
         requireAny(selected, options, "from cluster " + source.clusterId());
         List<MirroredTopic> topics =
                 selected.stream().filter(topic -> !topic.isPromoted()).toList();
@@ -218,43 +213,6 @@ public final class Promotion {
             noteWebhooks(names);
             return topics;
         }
-    }
-
-    /** Deletes the schedules that the source has deleted while no mirror was running. */
-    private List<MirroredTopic> withoutCancelled(
-            List<MirroredTopic> topics, Layout source, boolean isDryRun) {
-        Set<String> continued =
-                topics.stream()
-                        .filter(topic -> !topic.isPromoted() && topic.in(source) != null)
-                        .map(MirroredTopic::name)
-                        .collect(Collectors.toSet());
-        List<MirroredTopic> cancelled =
-                topics.stream()
-                        .filter(topic ->
-                                ScheduleTopics.is(topic.image())
-                                        && !topic.isPromoted()
-                                        && topic.in(source) == null
-                                        && continued.contains(
-                                                ScheduleTopics.targetOf(topic.name())))
-                        .toList();
-        if (!isDryRun && !cancelled.isEmpty()) {
-            var changes = new TopicChanges(clusters.router());
-            Map<String, String> rejected =
-                    clusters.router()
-                            .retry(
-                                    "delete the cancelled schedules",
-                                    () ->
-                                            changes.delete(
-                                                    cancelled.stream()
-                                                            .map(MirroredTopic::image)
-                                                            .toList()));
-            if (!rejected.isEmpty()) {
-                throw new CopyException(
-                        "%s, because the source has cancelled the records of these schedules. Delete them in the target: %s",
-                        outcome, rejected);
-            }
-        }
-        return topics.stream().filter(topic -> !cancelled.contains(topic)).toList();
     }
 
     private void requireAllTopics(List<MirroredTopic> mirrored) {

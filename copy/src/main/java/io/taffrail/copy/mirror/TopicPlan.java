@@ -74,9 +74,6 @@ final class TopicPlan {
     /** The topics that exist in the target, and are still mirrored. */
     final List<MirroredTopic> continued = new ArrayList<>();
 
-    /** The copies of schedules that the source has deleted without their topics. */
-    final List<TopicImage> cancelled = new ArrayList<>();
-
     /** The selected topics that cannot be copied, with the reasons. */
     final Map<String, String> omitted = new TreeMap<>();
 
@@ -188,13 +185,6 @@ final class TopicPlan {
     private void update(PublicCluster.Topic topic, MirroredTopic mirrored) {
         String name = topic.name();
         continued.add(mirrored);
-        if (ScheduleTopics.find(target.image(), name) instanceof TopicImage schedule
-                && MirroredTopic.of(target, schedule) instanceof MirroredTopic copy
-                && !copy.isPromoted()
-                && copy.isFrom(source)
-                && copy.in(source) == null) {
-            cancelled.add(schedule);
-        }
         if (topic.partitions() > mirrored.image().partitions().size()) {
             grown.put(name, topic.partitions());
         }

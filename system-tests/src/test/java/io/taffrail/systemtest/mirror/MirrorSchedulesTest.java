@@ -121,16 +121,18 @@ class MirrorSchedulesTest {
     }
 
     @Test
-    void aStandbyDropsTheRecordsOfADeletedSchedule() throws Exception {
+    void aStandbyKeepsADeletedScheduleUntilItIsDeletedThereToo() throws Exception {
         schedule(List.of("a", "b", "c"), _ -> "1d");
         try (var _ = mirror()) {
             soon().until(() -> pending(standbyNode, "jobs") == 4);
-            succeeds(
-                    TaffrailCommand.run(
-                            "topic", "delete", SCHEDULE, "--yes", "-b", primary.servers));
-            soon().until(() -> pending(standbyNode, "jobs") == 0);
-
+            deleteSchedule(primary);
             schedule(List.of("new"), _ -> "1d");
+            soon().untilAsserted(() ->
+                    assertThat(standby.mirror("status").output())
+                            .contains(SCHEDULE, "Delete it in the target to copy the new one"));
+            assertThat(pending(standbyNode, "jobs")).isEqualTo(4);
+
+            deleteSchedule(standby);
 
             soon().until(() -> pending(standbyNode, "jobs") == 1);
         }
@@ -141,15 +143,21 @@ class MirrorSchedulesTest {
     }
 
     @Test
-    void aPromotionDropsTheRecordsThatWereCancelledWhileNoMirrorRan() throws Exception {
+    void aPromotionKeepsThePendingRecordsThatTheSourceNoLongerHas() throws Exception {
         try (var _ = mirror()) {
             soon().until(() -> pending(standbyNode, "jobs") == 1);
         }
-        succeeds(TaffrailCommand.run("topic", "delete", SCHEDULE, "--yes", "-b", primary.servers));
+        deleteSchedule(primary);
 
-        succeeds(promote());
+        assertThat(fails(promote())).contains("Nothing was promoted", SCHEDULE);
+        assertThat(pending(standbyNode, "jobs")).isEqualTo(1);
 
-        soon().until(() -> pending(standbyNode, "jobs") == 0);
+        succeeds(standby.mirror("promote", "--source", primary.servers, "--force", "--idle", "1s"));
+        soon().until(() -> pending(standbyNode, "jobs") == 1);
+    }
+
+    private static void deleteSchedule(Clients cluster) {
+        succeeds(TaffrailCommand.run("topic", "delete", SCHEDULE, "--yes", "-b", cluster.servers));
     }
 
     @Test
