@@ -23,6 +23,7 @@ import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.server.ApiHandler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -38,17 +39,24 @@ final class GatewayHandlers {
      * @param coordinators handlers that take precedence over the others
      * @param configs this node's effective settings
      * @param access this node's access rules
+     * @param isIsolated whether the gateway is isolated from the cluster; may block
      */
     static List<ApiHandler> all(
             int nodeId,
             ControllerLink link,
             Function<MetadataImage, EffectiveConfigs> configs,
             Supplier<AccessRules> access,
-            List<ApiHandler> coordinators) {
+            List<ApiHandler> coordinators,
+            BooleanSupplier isIsolated) {
         var creation = new TopicCreation(link);
         var handlers = new ArrayList<>(coordinators);
+        var guard =
+                new IsolationGuard(
+                        () -> link.ready().isDone() && !link.isServing(),
+                        isIsolated,
+                        Thread::startVirtualThread);
         handlers.add(new MetadataHandler(link::image, configs, creation));
-        handlers.add(new FindCoordinatorHandler(link::image, creation));
+        handlers.add(guard.around(new FindCoordinatorHandler(link::image, creation)));
         handlers.add(new DescribeClusterHandler(link::image));
         handlers.add(new DescribeTopicPartitionsHandler(link::image));
         handlers.add(new DescribeConfigsHandler(nodeId, link::image, configs));

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -78,19 +79,20 @@ public final class GatewayListener implements AutoCloseable {
      * Opens the listener once the link has discovered the cluster, which is before the gateway
      * registers.
      *
+     * @param isIsolated whether the gateway is isolated from the cluster; may block
      * @return completes when the endpoints to register are known; fails if the port is in use
      */
-    public CompletableFuture<Void> open(ControllerLink link) {
+    public CompletableFuture<Void> open(ControllerLink link, BooleanSupplier isIsolated) {
         if (shared != null) {
             return shared.opened()
                     .thenAccept(at -> endpoints = at)
                     .thenCompose(_ -> link.discover(security));
         }
         CompletableFuture<Void> discovered = link.discover(security);
-        return config.isEnabled() ? discovered.thenRun(() -> listen(link)) : discovered;
+        return config.isEnabled() ? discovered.thenRun(() -> listen(link, isIsolated)) : discovered;
     }
 
-    private void listen(ControllerLink link) {
+    private void listen(ControllerLink link, BooleanSupplier isIsolated) {
         var router = new ApiRouter();
         router.add(List.of(new ApiVersionsHandler(router, config.nodeId(), link::image)));
         Map<String, String> properties = config.brokerProperties();
@@ -100,7 +102,8 @@ public final class GatewayListener implements AutoCloseable {
                         link,
                         image -> new EffectiveConfigs(image, config.nodeId(), properties),
                         access,
-                        coordinators);
+                        coordinators,
+                        isIsolated);
         List<ApiHandler> audited = AuditedHandler.around(handlers, AuditTrail.through(link), clock);
         var quotas = new ClientQuotas(() -> link.image().access());
         router.add(

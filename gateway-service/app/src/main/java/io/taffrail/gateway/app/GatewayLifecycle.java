@@ -75,7 +75,7 @@ public final class GatewayLifecycle implements SmartLifecycle {
         ControllerLink connected = cluster.connect(linkConfig(), loop);
         link = connected;
         // The registration contains the listener's address, so the listener opens first.
-        listener.open(connected)
+        listener.open(connected, this::isIsolated)
                 .whenComplete((opened, failure) -> {
                     if (failure == null) {
                         connected.register(List.of());
