@@ -13,6 +13,7 @@ import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GlobalOptions;
 import io.taffrail.cli.command.StandardOutput;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.connector.ConnectorCommand;
 import io.taffrail.cli.doctor.DoctorCommand;
 import io.taffrail.cli.gateway.BrokerCommand;
@@ -155,7 +156,9 @@ public final class Taffrail {
                     return status;
                 })
                 .setExecutionExceptionHandler((failure, commandLine, parsed) -> {
-                    commandLine.getErr().println("taffrail: " + reason(failure));
+                    commandLine
+                            .getErr()
+                            .println("taffrail: " + reason(failure, commandLine.getCommandSpec()));
                     return CommandLine.ExitCode.SOFTWARE;
                 });
     }
@@ -211,7 +214,7 @@ public final class Taffrail {
     }
 
     /** The message of the innermost cause, without a stack trace. */
-    private static String reason(Throwable failure) {
+    static String reason(Throwable failure, CommandSpec command) {
         Throwable innermost = failure;
         while (innermost.getCause() != null) {
             innermost = innermost.getCause();
@@ -222,7 +225,13 @@ public final class Taffrail {
             return name;
         }
         if (innermost instanceof TimeoutException) {
-            return message + " (Run `taffrail doctor` to diagnose the connection.)";
+            // The address and the protocol can come from a file that the user has not named.
+            String address = TargetCluster.address(command);
+            return "%s (Run `taffrail doctor` to diagnose the %sconnection%s.)"
+                    .formatted(
+                            message,
+                            CommandConfig.current().isEncrypted() ? "TLS " : "",
+                            address == null ? "" : " to " + address);
         }
         if (innermost instanceof FileSystemException failed) {
             return "Cannot access " + failed.getFile() + ": " + reason(failed);

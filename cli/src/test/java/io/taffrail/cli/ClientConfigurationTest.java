@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,22 @@ class ClientConfigurationTest {
 
         assertThatThrownBy(() -> CommandConfig.read(Optional.of(file)))
                 .hasMessageContaining("without quotes");
+    }
+
+    @Test
+    void aTimeoutNamesTheAddressAndTheEncryptionOfTheFile() throws Exception {
+        Path file =
+                Files.writeString(
+                        directory.resolve("c"),
+                        "security.protocol=SSL\nbootstrap.servers=kafka.example.org:9092\n");
+        CommandConfig.read(Optional.of(file));
+        var parsed = Taffrail.commandLine("topic").parseArgs("topic", "list");
+
+        assertThat(
+                        Taffrail.reason(
+                                new TimeoutException("Timed out."),
+                                parsed.asCommandLineList().getLast().getCommandSpec()))
+                .contains("the TLS connection to kafka.example.org:9092");
     }
 
     @Test

@@ -60,12 +60,7 @@ public final class DeletionOptions extends DryRunOptions {
                         .profileName()
                         .map(name -> " with profile " + name)
                         .orElse("");
-        return command.findOption("--http") == null
-                ? profile
-                : " on "
-                        + TargetCluster.address(
-                                command.findOption("--brokers").getValue(),
-                                command.findOption("--http").getValue())
-                        + profile;
+        String address = TargetCluster.address(command);
+        return address == null ? profile : " on " + address + profile;
     }
 }

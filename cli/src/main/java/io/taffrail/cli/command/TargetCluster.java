@@ -10,6 +10,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /**
@@ -98,11 +100,16 @@ public final class TargetCluster {
         return (CommandConfig.current().isEncrypted() ? "https://" : "http://") + host + ":8080";
     }
 
-    /** The address that selects the cluster, given these options. */
-    static String address(@Nullable String brokersOption, @Nullable String httpOption) {
+    /** The address that selects the cluster of a parsed command, or null if it has no cluster. */
+    public static @Nullable String address(CommandSpec command) {
+        OptionSpec brokers = command.findOption("--brokers");
+        OptionSpec http = command.findOption("--http");
+        if (brokers == null || http == null) {
+            return null;
+        }
         var cluster = new TargetCluster();
-        cluster.brokersOption = brokersOption;
-        cluster.httpOption = httpOption;
+        cluster.brokersOption = brokers.getValue();
+        cluster.httpOption = http.getValue();
         return (cluster.http().rank().compareTo(cluster.kafka().rank()) > 0
                         ? cluster.http()
                         : cluster.kafka())
