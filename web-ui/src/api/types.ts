@@ -25,6 +25,7 @@ export type ProblemPage =
   | "groups"
   | "queues"
   | "scheduled"
+  | "inbound"
   | "mirror"
   | "topology"
   | "events"

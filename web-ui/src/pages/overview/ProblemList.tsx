@@ -64,6 +64,7 @@ function PageLink({ problem: { page, name } }: { problem: HealthProblem }) {
         Pending records
       </Link>
     );
+  if (page === "inbound") return <Link to="/inbound">Inbound endpoints</Link>;
   if (page === "mirror") return <Link to="/mirror">Mirror</Link>;
   if (page === "connectors") return <Link to="/connectors">Connectors</Link>;
   if (page === "queues")

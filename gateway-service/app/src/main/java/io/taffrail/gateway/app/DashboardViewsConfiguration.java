@@ -19,6 +19,7 @@ import io.taffrail.gateway.clusterclient.PartitionWriter;
 import io.taffrail.gateway.clusterclient.TransactionDirectory;
 import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.dashboard.Dashboard;
+import io.taffrail.gateway.dashboard.InboundAlerts;
 import io.taffrail.gateway.dashboard.OtherProblems;
 import io.taffrail.gateway.dashboard.QueueAlerts;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters;
@@ -47,6 +48,7 @@ import io.taffrail.gateway.mirror.MirrorSeries;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.rest.inbound.InboundServices;
 import io.taffrail.gateway.search.Searches;
 import io.taffrail.gateway.ws.SocketUpgrades;
 import io.taffrail.kernel.access.Access;
@@ -89,17 +91,19 @@ class DashboardViewsConfiguration {
             AlertProperties settings,
             ClusterMetadata metadata,
             QueueServices services,
+            InboundServices inbound,
             ConnectClusters connect,
             ObjectProvider<NodeCertificates> nodes,
             GatewayTime time) {
         LagThresholds atStart = LagThresholds.parse(settings.lag());
         Supplier<LagThresholds> thresholds = () -> atStart.in(metadata.image());
         NodeCertificates certificates = nodes.getIfAvailable();
-        Supplier<Observation> connectors = () -> ConnectorAlerts.of(connect.all());
+        Supplier<Observation> endpoints =
+                () -> ConnectorAlerts.of(connect.all()).and(InboundAlerts.of(inbound.blocked()));
         Supplier<Observation> probed =
                 certificates == null
-                        ? connectors
-                        : () -> certificates.observe().and(connectors.get());
+                        ? endpoints
+                        : () -> certificates.observe().and(endpoints.get());
         Supplier<Observation> all = probed;
         if (services.directory()
                 instanceof CallResult.Success<WorkQueue.Directory>(var directory)) {

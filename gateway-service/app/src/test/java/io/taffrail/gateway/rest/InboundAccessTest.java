@@ -2,6 +2,7 @@ package io.taffrail.gateway.rest;
 
 import static io.taffrail.gateway.app.SecuredGateway.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.SecuredGateway;
 import io.taffrail.kernel.access.Operation;
@@ -52,6 +53,27 @@ class InboundAccessTest {
         assertThat(in.records())
                 .map(each -> each.get("value").asString())
                 .containsExactly("one", "two");
+    }
+
+    @Test
+    void theOverviewReportsAnEndpointWhoseCreatorCannotWriteUnlessItIsPaused() throws Exception {
+        createAs("hal", "{'sender':'github'}");
+        createAs("ida", "{'sender':'stripe'}");
+        createAs("jon", "{'sender':'github','paused':true}");
+        var in = createAs("kim", "{'sender':'github'}");
+        String problem = "Inbound endpoint in of topic kim is blocked";
+
+        secured.withdraw("jon", Operation.WRITE, ResourceKind.TOPIC, "jon");
+        secured.withdraw("kim", Operation.WRITE, ResourceKind.TOPIC, "kim");
+        await().untilAsserted(() -> assertThat(overview()).contains(problem));
+        assertThat(overview()).doesNotContain("of topic hal", "of topic ida", "of topic jon");
+
+        in.manage(ROOT, "PUT", "", "{}");
+        await().untilAsserted(() -> assertThat(overview()).doesNotContain(problem));
+    }
+
+    private static String overview() throws Exception {
+        return secured.getAs(ROOT, "/ui/v1/overview").body();
     }
 
     @Test

@@ -43,6 +43,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         CERTIFICATE_EXPIRES("warn"),
         CONNECT_UNREACHABLE("warn"),
         CONNECTOR_FAILED("warn"),
+        INBOUND_BLOCKED("warn"),
         SCHEDULE_FULL("warn"),
         SCHEDULE_LATE("warn"),
         SCHEDULE_FAILED("warn"),
@@ -96,6 +97,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
                 switch (impact) {
                     case GROUP_LAG -> "group";
                     case QUEUE_PROBLEM, QUEUE_LAG -> "queues";
+                    case INBOUND_BLOCKED -> "inbound";
                     case CERTIFICATE_EXPIRES -> "brokers";
                     case MIRROR_STOPPED, MIRROR_PROBLEM, MIRROR_LAG -> "mirror";
                     default -> "connectors";

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The problems that are measured outside the dashboard: those of queues, connectors and
- * certificates.
+ * The problems that are measured outside the dashboard: those of queues, inbound endpoints,
+ * connectors and certificates.
  */
 public final class OtherProblems {
 

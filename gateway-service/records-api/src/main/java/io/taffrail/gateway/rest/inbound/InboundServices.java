@@ -54,15 +54,9 @@ public record InboundServices(
                             topic,
                             endpoint.id().name());
         }
-        String invalid = endpoint.creator().rejection(unauthenticated.get(), image.access());
-        if (invalid != null) {
-            return invalid
-                    + ": run `taffrail inbound set %s %s` as another user"
-                            .formatted(topic, endpoint.id().name());
-        }
-        Rejection denied = creator.rejection(Operation.WRITE, ResourceKind.TOPIC, topic);
-        if (denied != null) {
-            return denied.message();
+        String denial = denial(endpoint, creator, image);
+        if (denial != null) {
+            return denial;
         }
         if (image.topic(topic) == null) {
             return "topic %s does not exist: create it, or delete the endpoint".formatted(topic);
@@ -70,6 +64,35 @@ public record InboundServices(
         return MirrorConfigs.writeRejection(image, topic) instanceof Rejection why
                 ? why.message()
                 : null;
+    }
+
+    /**
+     * The endpoints that reject events only because their creator can no longer write. An operator
+     * intends the other obstacles: a pause, a deleted topic and a standby.
+     */
+    public List<InboundEndpoint.Id> blocked() {
+        MetadataImage image = metadata.image();
+        return image.access().inbound().values().stream()
+                .filter(each ->
+                        !each.isPaused()
+                                && image.topic(each.id().topic()) != null
+                                && MirrorConfigs.writeRejection(image, each.id().topic()) == null
+                                && denial(each, creator(each), image) != null)
+                .map(InboundEndpoint::id)
+                .toList();
+    }
+
+    private @Nullable String denial(
+            InboundEndpoint endpoint, CallerAccess creator, MetadataImage image) {
+        String topic = endpoint.id().topic();
+        String invalid = endpoint.creator().rejection(unauthenticated.get(), image.access());
+        if (invalid != null) {
+            return invalid
+                    + ": run `taffrail inbound set %s %s` as another user"
+                            .formatted(topic, endpoint.id().name());
+        }
+        Rejection denied = creator.rejection(Operation.WRITE, ResourceKind.TOPIC, topic);
+        return denied == null ? null : denied.message();
     }
 
     List<Webhook.Secret> activeSecrets(InboundEndpoint endpoint) {
