@@ -66,6 +66,8 @@ class ReadmeTest {
                 + ROOT
                 + "'; export TAFFRAIL_BROKERS="
                 + Node.shared().bootstrapServers()
+                + " TAFFRAIL_HTTP="
+                + Node.shared().httpUrl()
                 + "; "
                 + quiet.replaceAll("curl (?!-s)", "curl -s ");
     }
