@@ -32,11 +32,11 @@ public final class ForcedPromotion {
             Consumer<String> notes,
             boolean isDryRun) {
         var router = new Router(target, run);
+        List<MirroredTopic> all = MirroredTopic.allIn(router.metadata());
         List<MirroredTopic> selected =
-                MirroredTopic.allIn(router.metadata()).stream()
-                        .filter(topic -> options.selects(topic.name()))
-                        .toList();
+                all.stream().filter(topic -> options.selects(topic.name())).toList();
         Promotion.requireAny(selected, options, "from any cluster");
+        Promotion.requireSchedulesWithTopics(all, options);
         List<MirroredTopic> topics =
                 selected.stream().filter(topic -> !topic.isPromoted()).toList();
         Map<UUID, MirrorStatus> statuses = readStatuses(router, run, notes);

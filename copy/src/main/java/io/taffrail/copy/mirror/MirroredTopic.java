@@ -6,6 +6,7 @@ import io.taffrail.copy.kafka.Router;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.mirror.MirrorStatus;
@@ -119,20 +120,24 @@ record MirroredTopic(
         if (in(source) != null) {
             return null;
         }
-        boolean isSchemas = name().equals(StateTopics.SCHEMAS);
         return source.topics().containsKey(name())
                 ? new Problem(
                         Problem.Kind.SOURCE_RECREATED,
                         "The source has deleted the topic and created it again. "
-                                + (isSchemas
-                                        ? SCHEMAS_REMEDY
-                                        : "Delete it in the target to copy the new one."))
+                                + remedy("Delete it in the target to copy the new one."))
                 : new Problem(
                         Problem.Kind.SOURCE_DELETED,
                         "The source has deleted the topic, or no longer lets this user describe it. "
-                                + (isSchemas
-                                        ? SCHEMAS_REMEDY
-                                        : "Delete it in the target, or keep it with `taffrail mirror promote --force --topics %s`."
+                                + remedy(
+                                        "Delete it in the target, or keep it with `taffrail mirror promote --force --topics %s`."
                                                 .formatted(name())));
+    }
+
+    private String remedy(String ofOrdinaryTopic) {
+        if (ScheduleTopics.is(image)) {
+            return "Delete it in the target to discard the pending records of this copy. Promoting topic %s with --force delivers them, even if the source has cancelled them."
+                    .formatted(ScheduleTopics.targetOf(name()));
+        }
+        return name().equals(StateTopics.SCHEMAS) ? SCHEMAS_REMEDY : ofOrdinaryTopic;
     }
 }

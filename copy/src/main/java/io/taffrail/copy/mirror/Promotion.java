@@ -120,6 +120,7 @@ public final class Promotion {
                         .filter(topic -> topic.isFrom(source) && options.selects(topic.name()))
                         .toList();
         requireAny(selected, options, "from cluster " + source.clusterId());
+        requireSchedulesWithTopics(MirroredTopic.allIn(target), options);
         List<MirroredTopic> topics =
                 selected.stream().filter(topic -> !topic.isPromoted()).toList();
         Set<String> names =
@@ -315,6 +316,25 @@ public final class Promotion {
                         .collect(Collectors.toCollection(TreeSet::new)));
     }
 
+    /**
+     * A promoted schedule would hide that of the source while the topic is still mirrored, and a
+     * mirrored one would reject the delayed writes to a promoted topic.
+     */
+    static void requireSchedulesWithTopics(List<MirroredTopic> all, MirrorOptions options) {
+        List<MirroredTopic> mirrored = all.stream().filter(each -> !each.isPromoted()).toList();
+        Set<String> names = mirrored.stream().map(MirroredTopic::name).collect(Collectors.toSet());
+        for (MirroredTopic schedule : mirrored) {
+            String topic = ScheduleTopics.targetOf(schedule.name());
+            if (ScheduleTopics.is(schedule.image())
+                    && names.contains(topic)
+                    && options.selects(topic) != options.selects(schedule.name())) {
+                throw new CopyException(
+                        "Nothing was promoted, because %s can be promoted only together with its topic. Select or exclude %s instead. To discard the pending records, delete the schedule in the target.",
+                        schedule.name(), topic);
+            }
+        }
+    }
+
     static void requireAny(List<MirroredTopic> topics, MirrorOptions options, String origin) {
         List<String> unmatched =
                 options.unmatched(topics.stream().map(MirroredTopic::name).toList());
@@ -404,7 +424,12 @@ public final class Promotion {
     }
 
     private CopyException incomplete(Map<String, String> problems, String condition) {
-        String topics = String.join(",", new TreeSet<>(problems.values()));
+        String topics =
+                problems.values().stream()
+                        .map(ScheduleTopics::targetOf)
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(","));
         return new CopyException(
                 "%s, because these copies are not complete. Leave them out with `--exclude %s`, or first promote them as they are with `--force --topics %s`%s.%n  %s",
                 outcome, topics, topics, condition, firstOf(problems.keySet()));

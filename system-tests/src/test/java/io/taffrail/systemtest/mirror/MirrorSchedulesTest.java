@@ -129,7 +129,9 @@ class MirrorSchedulesTest {
             schedule(List.of("new"), _ -> "1d");
             soon().untilAsserted(() ->
                     assertThat(standby.mirror("status").output())
-                            .contains(SCHEDULE, "Delete it in the target to copy the new one"));
+                            .contains(
+                                    SCHEDULE,
+                                    "Delete it in the target to discard the pending records"));
             assertThat(pending(standbyNode, "jobs")).isEqualTo(4);
 
             deleteSchedule(standby);
@@ -149,7 +151,12 @@ class MirrorSchedulesTest {
         }
         deleteSchedule(primary);
 
-        assertThat(fails(promote())).contains("Nothing was promoted", SCHEDULE);
+        assertThat(fails(promote()))
+                .contains("Nothing was promoted", SCHEDULE, "--force --topics jobs");
+        for (String selection : List.of("--topics", "--exclude")) {
+            assertThat(fails(standby.mirror("promote", "--force", selection, SCHEDULE)))
+                    .contains("only together with its topic");
+        }
         assertThat(pending(standbyNode, "jobs")).isEqualTo(1);
 
         succeeds(standby.mirror("promote", "--source", primary.servers, "--force", "--idle", "1s"));
