@@ -78,6 +78,11 @@ public final class GatewayClient {
         }
     }
 
+    /** Whether a GET succeeds. Another result does not prove that the resource is missing. */
+    public boolean isReadable(String path) throws InterruptedException {
+        return exchange(request(path).GET().build()).statusCode() == 200;
+    }
+
     /**
      * Requests a stream of server-sent events.
      *

@@ -109,8 +109,15 @@ public final class QueueAdminCommand {
             mixinStandardHelpOptions = true)
     int create(@Mixin Target target, @Mixin QueueSettings settings, @Mixin DryRunOptions planned)
             throws InterruptedException {
-        Object body = Map.of("configs", settings.configs());
-        return change(target, planned, "PUT", body, "create", "created");
+        Map<String, String> configs = settings.configs();
+        Object body = Map.of("configs", configs);
+        if (!target.cluster.gateway().isReadable(target.path())) {
+            return change(target, planned, "PUT", body, "create", "created");
+        }
+        return configs.isEmpty()
+                ? change(target, planned, "PUT", body, "keep the existing", "kept the existing")
+                : change(
+                        target, planned, "PUT", body, "alter the existing", "altered the existing");
     }
 
     @Command(

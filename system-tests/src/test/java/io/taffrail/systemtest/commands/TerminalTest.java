@@ -79,6 +79,16 @@ class TerminalTest {
                 .doesNotContain(QUESTION);
     }
 
+    @Test
+    void creatingAQueueAgainSaysThatItExists() {
+        piped("topic create %s");
+
+        assertThat(piped("queue create %s workers")).contains("created queue workers");
+        assertThat(piped("queue create %s workers")).contains("kept the existing queue workers");
+        assertThat(piped("queue create %s workers --from end"))
+                .contains("altered the existing queue workers");
+    }
+
     private String piped(String line) {
         Program run =
                 TaffrailCommand.run(
