@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * another's.
  */
 public final class Capacity {
+    /** For each replica: every process of a cluster compiles the same code on the same cores. */
     private static final int WARM_UP_SECONDS_MAX = 60;
 
     /**
@@ -119,7 +120,7 @@ public final class Capacity {
     private void warmUp(Server server, LoadTopic topic) throws IOException {
         double best = 0;
         for (int second = 0, level = 0;
-                second < WARM_UP_SECONDS_MAX && level < LEVEL_SECONDS;
+                second < WARM_UP_SECONDS_MAX * replicas && level < LEVEL_SECONDS;
                 second++) {
             long compiledUs = server.compilerUs();
             double rate = topic.run(replay, 1).perSecond();
@@ -133,6 +134,7 @@ public final class Capacity {
         // Flush the previous server's dirty pages, so that they are not written during this
         // measurement.
         Server.run("sync");
+        long compiledUs = server.compilerUs();
         Server.Counters before = server.counters();
         RequestReplay.Result result = topic.run(replay, seconds);
         Server.Counters after = server.counters();
@@ -141,6 +143,7 @@ public final class Capacity {
         add("p50 (µs)", server, result.p50Us());
         add("p99 (µs)", server, result.p99Us());
         add("CPU per request (µs)", server, (after.cpuUs() - before.cpuUs()) / requests);
+        add("of which compiling (µs)", server, (server.compilerUs() - compiledUs) / requests);
         add(
                 "context switches per request",
                 server,
