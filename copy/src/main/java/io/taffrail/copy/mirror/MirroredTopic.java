@@ -124,19 +124,21 @@ record MirroredTopic(
                 ? new Problem(
                         Problem.Kind.SOURCE_RECREATED,
                         "The source has deleted the topic and created it again. "
-                                + remedy("Delete it in the target to copy the new one."))
+                                + remedy(
+                                        "Delete it in the target to copy the new one.",
+                                        "Delete it in the target to copy the new one, which discards the pending records of this copy. Promoting topic %s with --force delivers those instead of the new ones."))
                 : new Problem(
                         Problem.Kind.SOURCE_DELETED,
                         "The source has deleted the topic, or no longer lets this user describe it. "
                                 + remedy(
                                         "Delete it in the target, or keep it with `taffrail mirror promote --force --topics %s`."
-                                                .formatted(name())));
+                                                .formatted(name()),
+                                        "Delete it in the target to discard the pending records of this copy. Promoting topic %s with --force delivers them, even if the source has cancelled them."));
     }
 
-    private String remedy(String ofOrdinaryTopic) {
+    private String remedy(String ofOrdinaryTopic, String formatOfSchedule) {
         if (ScheduleTopics.is(image)) {
-            return "Delete it in the target to discard the pending records of this copy. Promoting topic %s with --force delivers them, even if the source has cancelled them."
-                    .formatted(ScheduleTopics.targetOf(name()));
+            return formatOfSchedule.formatted(ScheduleTopics.targetOf(name()));
         }
         return name().equals(StateTopics.SCHEMAS) ? SCHEMAS_REMEDY : ofOrdinaryTopic;
     }

@@ -43,6 +43,9 @@ public final class Promotion {
 
     private static final long POLL_MS = 20;
 
+    /** A cancellation is noticed between pauses, and must leave time to resume the source. */
+    private static final long PAUSE_MS_MAX = 500;
+
     private final Clusters clusters;
     private final MirrorOptions options;
     private final Run run;
@@ -123,10 +126,7 @@ public final class Promotion {
         requireSchedulesWithTopics(MirroredTopic.allIn(target), options);
         List<MirroredTopic> topics =
                 selected.stream().filter(topic -> !topic.isPromoted()).toList();
-        Set<String> names =
-                topics.stream()
-                        .map(MirroredTopic::name)
-                        .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> names = namesOf(selected, false);
         List<String> earlier =
                 selected.stream()
                         .filter(MirroredTopic::isPromoted)
@@ -174,7 +174,7 @@ public final class Promotion {
                 copier.start(null);
             }
             while (run.stopwatchMs() < idleUntilMs && !tasks.isStopped()) {
-                tasks.pause(idleUntilMs - run.stopwatchMs());
+                tasks.pause(Math.min(PAUSE_MS_MAX, idleUntilMs - run.stopwatchMs()));
             }
             requireIdle(first, read(topics, positions));
             note(
@@ -218,12 +218,37 @@ public final class Promotion {
 
     private void requireAllTopics(List<MirroredTopic> mirrored) {
         Set<String> missing = unmirrored(clusters.source().awaitLayout(), options, mirrored);
-        if (!missing.isEmpty()) {
-            requireCopied(
-                    List.of(
-                            "These topics of the source are not mirrored: %s. Copy them with `taffrail mirror run --topics`, or leave them out with --exclude or --topics."
-                                    .formatted(Names.listed(missing))));
+        Set<String> promoted = namesOf(mirrored, true);
+        Set<String> unpromoted = namesOf(mirrored, false);
+        List<String> problems = new ArrayList<>();
+        for (String name : List.copyOf(missing)) {
+            if (promoted.contains(ScheduleTopics.targetOf(name))) {
+                missing.remove(name);
+                problems.add(
+                        "Schedule %s of the source cannot be copied, because its topic is already promoted. Leave it out with --exclude."
+                                .formatted(name));
+            }
         }
+        for (String name : promoted) {
+            if (unpromoted.contains(ScheduleTopics.targetOf(name))) {
+                problems.add(
+                        "Schedule %s was promoted without its topic, and can lack pending records. Delete it in the target, and copy it again with `taffrail mirror run --topics %s,%1$s`."
+                                .formatted(name, ScheduleTopics.targetOf(name)));
+            }
+        }
+        if (!missing.isEmpty()) {
+            problems.add(
+                    "These topics of the source are not mirrored: %s. Copy them with `taffrail mirror run --topics`, or leave them out with --exclude or --topics."
+                            .formatted(Names.listed(missing)));
+        }
+        requireCopied(problems);
+    }
+
+    private static Set<String> namesOf(List<MirroredTopic> topics, boolean arePromoted) {
+        return topics.stream()
+                .filter(topic -> topic.isPromoted() == arePromoted)
+                .map(MirroredTopic::name)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** What keeps access control or webhooks from being copied. It changes nothing. */
@@ -321,15 +346,15 @@ public final class Promotion {
      * mirrored one would reject the delayed writes to a promoted topic.
      */
     static void requireSchedulesWithTopics(List<MirroredTopic> all, MirrorOptions options) {
-        List<MirroredTopic> mirrored = all.stream().filter(each -> !each.isPromoted()).toList();
-        Set<String> names = mirrored.stream().map(MirroredTopic::name).collect(Collectors.toSet());
-        for (MirroredTopic schedule : mirrored) {
+        Set<String> promoted = namesOf(all, true);
+        for (MirroredTopic schedule : all) {
             String topic = ScheduleTopics.targetOf(schedule.name());
             if (ScheduleTopics.is(schedule.image())
-                    && names.contains(topic)
+                    && !schedule.isPromoted()
+                    && !promoted.contains(topic)
                     && options.selects(topic) != options.selects(schedule.name())) {
                 throw new CopyException(
-                        "Nothing was promoted, because %s can be promoted only together with its topic. Select or exclude %s instead. To discard the pending records, delete the schedule in the target.",
+                        "Nothing was promoted, because %s can be promoted only together with its topic. Select or exclude %s instead.",
                         schedule.name(), topic);
             }
         }

@@ -3,6 +3,7 @@ package io.taffrail.copy.mirror;
 import io.taffrail.copy.kafka.Administration;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.PublicCluster.Setting;
+import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -14,7 +15,8 @@ import java.util.Set;
 
 /**
  * Pauses the source's schedules for a promotion, so that only the target delivers their records.
- * Closing it resumes them, unless they were handed over.
+ * Closing it resumes them, unless they were handed over. Those that were already paused stay paused
+ * in both clusters.
  */
 final class SourceSchedules implements AutoCloseable {
 
@@ -23,6 +25,7 @@ final class SourceSchedules implements AutoCloseable {
 
     private final Clusters clusters;
     private final List<String> paused = new ArrayList<>();
+    private final List<String> pausedEarlier = new ArrayList<>();
 
     SourceSchedules(Clusters clusters) {
         this.clusters = clusters;
@@ -52,12 +55,13 @@ final class SourceSchedules implements AutoCloseable {
                     && !described.hasFailed()
                     && described.value().get(ScheduleConfigs.PAUSED) instanceof Setting setting
                     && Boolean.parseBoolean(setting.value())) {
+                pausedEarlier.add(schedule);
                 continue;
             }
             // A request that fails can still have taken effect.
             paused.add(schedule);
             try {
-                set(schedule, true);
+                set(clusters.primary().router(), schedule, true);
             } catch (CopyException e) {
                 problems.add(
                         "Both clusters would deliver the pending records of topic %s. Set %s=true on %s in the source: %s"
@@ -74,8 +78,8 @@ final class SourceSchedules implements AutoCloseable {
         return problems;
     }
 
-    private void set(String schedule, boolean isPaused) {
-        new Administration(clusters.primary().router())
+    private static void set(Router cluster, String schedule, boolean isPaused) {
+        new Administration(cluster)
                 .configure(
                         ConfigResource.topic(schedule),
                         isPaused ? Map.of(ScheduleConfigs.PAUSED, "true") : Map.of(),
@@ -84,6 +88,13 @@ final class SourceSchedules implements AutoCloseable {
 
     /** From now on, the target may deliver the records. */
     void handOver() {
+        for (String schedule : pausedEarlier) {
+            set(clusters.router(), schedule, true);
+            clusters.notes()
+                    .add(
+                            "Schedule %s was already paused in the source, so it is paused in the target. To resume it there, run `taffrail topic alter %1$s -c %s=false`."
+                                    .formatted(schedule, ScheduleConfigs.PAUSED));
+        }
         if (!paused.isEmpty()) {
             clusters.notes()
                     .add(
@@ -99,7 +110,7 @@ final class SourceSchedules implements AutoCloseable {
         var _ = Thread.interrupted();
         for (String schedule : paused) {
             try {
-                set(schedule, false);
+                set(clusters.primary().router(), schedule, false);
             } catch (CopyException e) {
                 clusters.notes()
                         .add(

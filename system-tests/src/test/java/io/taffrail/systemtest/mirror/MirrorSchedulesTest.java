@@ -129,9 +129,7 @@ class MirrorSchedulesTest {
             schedule(List.of("new"), _ -> "1d");
             soon().untilAsserted(() ->
                     assertThat(standby.mirror("status").output())
-                            .contains(
-                                    SCHEDULE,
-                                    "Delete it in the target to discard the pending records"));
+                            .contains(SCHEDULE, "Delete it in the target to copy the new one"));
             assertThat(pending(standbyNode, "jobs")).isEqualTo(4);
 
             deleteSchedule(standby);
@@ -161,6 +159,67 @@ class MirrorSchedulesTest {
 
         succeeds(standby.mirror("promote", "--source", primary.servers, "--force", "--idle", "1s"));
         soon().until(() -> pending(standbyNode, "jobs") == 1);
+
+        deleteSchedule(standby);
+        schedule(List.of("late"), _ -> "1d");
+        assertThat(fails(promote())).contains("its topic is already promoted");
+    }
+
+    @Test
+    void aScheduleThatWasPromotedWithoutItsTopicIsCopiedAgain() throws Exception {
+        try (var _ = mirror("--topics", SCHEDULE)) {
+            soon().until(() -> standby.mirror("status").output().contains(SCHEDULE));
+        }
+        assertThat(fails(standby.mirror("promote", "--force", "--topics", SCHEDULE)))
+                .contains("only together with its topic");
+        succeeds(standby.mirror("promote", "--force"));
+
+        try (var _ = mirror()) {
+            soon().untilAsserted(() ->
+                    assertThat(fails(promote())).contains("was promoted without its topic"));
+        }
+        deleteSchedule(standby);
+        try (var _ = mirror("--topics", "jobs," + SCHEDULE)) {
+            soon().until(() -> pending(standbyNode, "jobs") == 1);
+            succeeds(promote());
+        }
+        soon().until(() -> pending(standbyNode, "jobs") == 1);
+    }
+
+    @Test
+    void aPausedScheduleStaysPaused() throws Exception {
+        pause(true);
+        schedule(List.of("due"), _ -> "0");
+        try (var _ = mirror()) {
+            standby.awaitCopyOf(primary, SCHEDULE);
+        }
+
+        succeeds(promote());
+
+        assertThat(standby.setting(SCHEDULE, "schedule.paused")).isEqualTo("true");
+        soon().until(() -> pending(standbyNode, "jobs") == 2);
+        assertThat(delivered(standbyNode)).isEmpty();
+    }
+
+    @Test
+    void anInterruptedPromotionResumesTheSource() throws Exception {
+        try (var _ = mirror()) {
+            standby.awaitCopyOf(primary, SCHEDULE);
+        }
+        schedule(List.of("copied-while-waiting"), _ -> "1d");
+        var promotion =
+                Thread.ofPlatform()
+                        .daemon()
+                        .start(() ->
+                                standby.mirror(
+                                        "promote", "--source", primary.servers, "--idle", "1h"));
+        standby.awaitCopyOf(primary, SCHEDULE);
+        assertThat(primary.setting(SCHEDULE, "schedule.paused")).isEqualTo("true");
+
+        promotion.interrupt();
+
+        assertThat(promotion.join(TIMEOUT)).isTrue();
+        assertThat(primary.setting(SCHEDULE, "schedule.paused")).isEqualTo("false");
     }
 
     private static void deleteSchedule(Clients cluster) {
