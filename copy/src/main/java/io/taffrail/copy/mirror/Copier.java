@@ -6,7 +6,9 @@ import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.PublicCluster.Setting;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.kafka.TopicChanges;
+import io.taffrail.copy.kafka.TopicChanges.NewTopic;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
@@ -269,9 +271,32 @@ final class Copier implements AutoCloseable {
                         omissions.add(
                                 "The new partitions of topic %s are not copied: %s"
                                         .formatted(topic, why)));
-        plan.omitted.putAll(changes.create(plan.created, false));
+        create(plan);
         plan.omitted.forEach((topic, why) -> omissions.add(omission(topic, why)));
         return !plan.changed.isEmpty() || !plan.grown.isEmpty() || !plan.created.isEmpty();
+    }
+
+    /** A schedule follows its topic, because a copy without one could be promoted alone. */
+    private void create(TopicPlan plan) throws IOException {
+        Map<String, NewTopic> topics = new LinkedHashMap<>();
+        List<NewTopic> schedules = new ArrayList<>();
+        for (NewTopic each : plan.created) {
+            if (ScheduleTopics.hasPrefix(each.name())) {
+                schedules.add(each);
+            } else {
+                topics.put(each.name(), each);
+            }
+        }
+        plan.omitted.putAll(changes.create(List.copyOf(topics.values()), false));
+        topics.keySet().removeAll(plan.omitted.keySet());
+        for (NewTopic schedule : List.copyOf(schedules)) {
+            String topic = ScheduleTopics.targetOf(schedule.name());
+            if (!topics.containsKey(topic) && metadata.image().topic(topic) == null) {
+                schedules.remove(schedule);
+                plan.omitted.put(schedule.name(), "it needs a copy of topic " + topic);
+            }
+        }
+        plan.omitted.putAll(changes.create(schedules, false));
     }
 
     static String omission(String topic, String reason) {

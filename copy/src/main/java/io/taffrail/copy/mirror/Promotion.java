@@ -219,7 +219,6 @@ public final class Promotion {
     private void requireAllTopics(List<MirroredTopic> mirrored) {
         Set<String> missing = unmirrored(clusters.source().awaitLayout(), options, mirrored);
         Set<String> promoted = namesOf(mirrored, true);
-        Set<String> unpromoted = namesOf(mirrored, false);
         List<String> problems = new ArrayList<>();
         for (String name : List.copyOf(missing)) {
             if (promoted.contains(ScheduleTopics.targetOf(name))) {
@@ -227,13 +226,6 @@ public final class Promotion {
                 problems.add(
                         "Schedule %s of the source cannot be copied, because its topic is already promoted. Leave it out with --exclude."
                                 .formatted(name));
-            }
-        }
-        for (String name : promoted) {
-            if (unpromoted.contains(ScheduleTopics.targetOf(name))) {
-                problems.add(
-                        "Schedule %s was promoted without its topic, and can lack pending records. Delete it in the target, and copy it again with `taffrail mirror run --topics %s,%1$s`."
-                                .formatted(name, ScheduleTopics.targetOf(name)));
             }
         }
         if (!missing.isEmpty()) {
@@ -346,12 +338,11 @@ public final class Promotion {
      * mirrored one would reject the delayed writes to a promoted topic.
      */
     static void requireSchedulesWithTopics(List<MirroredTopic> all, MirrorOptions options) {
-        Set<String> promoted = namesOf(all, true);
+        Set<String> mirrored = namesOf(all, false);
         for (MirroredTopic schedule : all) {
             String topic = ScheduleTopics.targetOf(schedule.name());
             if (ScheduleTopics.is(schedule.image())
-                    && !schedule.isPromoted()
-                    && !promoted.contains(topic)
+                    && mirrored.containsAll(List.of(topic, schedule.name()))
                     && options.selects(topic) != options.selects(schedule.name())) {
                 throw new CopyException(
                         "Nothing was promoted, because %s can be promoted only together with its topic. Select or exclude %s instead.",

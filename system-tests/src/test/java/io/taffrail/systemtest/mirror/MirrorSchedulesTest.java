@@ -166,24 +166,13 @@ class MirrorSchedulesTest {
     }
 
     @Test
-    void aScheduleThatWasPromotedWithoutItsTopicIsCopiedAgain() throws Exception {
-        try (var _ = mirror("--topics", SCHEDULE)) {
-            soon().until(() -> standby.mirror("status").output().contains(SCHEDULE));
-        }
-        assertThat(fails(standby.mirror("promote", "--force", "--topics", SCHEDULE)))
-                .contains("only together with its topic");
-        succeeds(standby.mirror("promote", "--force"));
-
-        try (var _ = mirror()) {
+    void aScheduleIsNotCopiedWithoutItsTopic() throws Exception {
+        try (var mirror = mirror("--topics", SCHEDULE)) {
             soon().untilAsserted(() ->
-                    assertThat(fails(promote())).contains("was promoted without its topic"));
+                    assertThat(mirror.output()).contains("it needs a copy of topic jobs"));
         }
-        deleteSchedule(standby);
-        try (var _ = mirror("--topics", "jobs," + SCHEDULE)) {
-            soon().until(() -> pending(standbyNode, "jobs") == 1);
-            succeeds(promote());
-        }
-        soon().until(() -> pending(standbyNode, "jobs") == 1);
+
+        assertThat(fails(standby.mirror("promote", "--force"))).contains("The target has no topic");
     }
 
     @Test
