@@ -12,13 +12,30 @@ permissions:
   contents: read
 
 jobs:
+  # The arguments of each ./test. The nightly and the manual run add every part of --swarm.
+  plan:
+    runs-on: ubuntu-latest
+    outputs:
+      runs: ${{ steps.list.outputs.runs }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: |
+          case $GITHUB_EVENT_NAME in schedule | workflow_dispatch) parts=deploy/tools/swarm-parts.txt ;; *) parts=/dev/null ;; esac
+          echo "runs=$(jq -cnR '["--full", (inputs | "--swarm " + split(" ")[0])]' "$parts")" >>"$GITHUB_OUTPUT"
+
   test:
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        run: ${{ fromJSON(needs.plan.outputs.runs) }}
     runs-on: ubuntu-latest
     # Debian has a package for every program that the tests need. Disk failure tests mount file systems, and --swarm starts a container engine.
     container:
       image: debian:13
       options: --privileged --init
-    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 90 }}
+    timeout-minutes: 90
     env:
       MAVEN_OPTS: -Dmaven.repo.local=/var/cache/maven
     steps:
@@ -33,16 +50,14 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - if: github.event_name != 'schedule'
-        run: ./test --full
-      - if: github.event_name == 'schedule'
-        run: ./test --swarm
+      - run: ./test ${{ matrix.run }}
       - if: always()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
+          name: test-reports ${{ matrix.run }}
           path: |
             target/test-stages
+            target/*-tests.log
             **/target/surefire-reports
 
   # Builds the archive on the other platforms, and starts a node from it.

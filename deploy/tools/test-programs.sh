@@ -122,35 +122,37 @@ check_test_programs() {
   has openssl || lacks openssl openssl openssl openssl openssl
   has ps || lacks ps procps procps-ng procps-ng -
   has curl || lacks curl curl curl curl curl
-  if [ "$mode" != modules ]; then has shellcheck || lacks ShellCheck shellcheck ShellCheck shellcheck shellcheck; fi
+  if [ -z "$modules" ]; then has shellcheck || lacks ShellCheck shellcheck ShellCheck shellcheck shellcheck; fi
   if selects system-tests; then check_client_programs; fi
   if selects system-tests || selects deploy; then
     { has promtool && has prometheus; } || lacks Prometheus prometheus - prometheus prometheus 'download it from https://prometheus.io and add it to PATH'
   fi
   if selects deploy; then check_compose; fi
-  if selects controller-service; then find_postgres || lacks PostgreSQL postgresql postgresql-server postgresql postgresql@17; fi
+  if selects controller-service || selects_part clients; then find_postgres || lacks PostgreSQL postgresql postgresql-server postgresql postgresql@17; fi
   if selects deploy && [ "$(uname -s)" = Linux ]; then
     has dash || lacks dash dash dash dash dash
     has busybox || lacks BusyBox busybox busybox busybox -
     if [ "$(uname -m)" = x86_64 ]; then has qemu-x86_64 || lacks QEMU qemu-user qemu-user qemu-x86_64 -; fi
   fi
-  if [ "$mode" = swarm ] && [ "$(uname -s)" = Linux ]; then check_kubernetes_programs; fi
-  if [ "$mode" = swarm ] && [ "$(uname -s)" = Linux ]; then check_librdkafka; fi
+  if selects_part deployment && [ "$(uname -s)" = Linux ]; then check_kubernetes_programs; fi
+  if { [ "$mode" = swarm ] || [ "$mode" = part ]; } && selects system-tests && [ "$(uname -s)" = Linux ]; then check_librdkafka; fi
   if selects system-tests; then check_conda_program SeaweedFS seaweedfs weed; fi
   # Only root can install the Debian package and start a container engine. Other users skip these tests, and the summary says so.
   [ "$package_manager" = apt-get ] || return 0
   if selects system-tests; then has faketime || lacks faketime faketime - - -; fi
-  if [ "$mode" = swarm ]; then has lintian || lacks lintian lintian - - -; fi
+  if selects_part deployment; then has lintian || lacks lintian lintian - - -; fi
   [ "$(id -u)" -eq 0 ] || return 0
   if selects system-tests; then has mkfs.ext4 || lacks mkfs.ext4 e2fsprogs - - -; fi
   if selects system-tests; then has ip || lacks ip iproute2 - - -; fi
   if selects system-tests; then has nft || lacks nftables nftables - - -; fi
   if selects deploy; then has systemd-sysusers || lacks systemd-sysusers 'systemd-standalone-sysusers systemd-standalone-tmpfiles' - - -; fi
-  if [ "$mode" = swarm ]; then
+  if selects_part deployment; then
     has dockerd || lacks Docker docker.io - - -
     has docker-compose || lacks docker-compose docker-compose - - -
+    has debootstrap || lacks debootstrap debootstrap - - -
+  fi
+  if selects_part disks; then
     has mkfs.xfs || lacks mkfs.xfs xfsprogs - - -
     has mkfs.btrfs || lacks mkfs.btrfs btrfs-progs - - -
-    has debootstrap || lacks debootstrap debootstrap - - -
   fi
 }

@@ -92,6 +92,7 @@ class JoinTest {
 
     @Test
     @Tag("swarm")
+    @Tag("deployment")
     void aNodeNeedsAndKeepsItsOwnSecuritySettings() throws Exception {
         Path first = directory.resolve("a");
         Path second = directory.resolve("b");
@@ -149,6 +150,7 @@ class JoinTest {
 
     @Test
     @Tag("swarm")
+    @Tag("deployment")
     void aLostNodeIsRepairedAndThenReplacedAtItsAddress() throws Exception {
         String port = "" + FreePorts.nextPair();
         http =

@@ -125,6 +125,7 @@ class EncryptedQuorumTest {
 
     @Test
     @Tag("swarm")
+    @Tag("failover")
     void controllersCommunicateAfterEachRestartThatRotatesTheSecret() throws Exception {
         NodeSecret old = NodeSecret.random();
         NodeSecret next = NodeSecret.random();

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Secures a running release as the guide says, under load, with local processes as its pods. */
 @Tag("swarm")
+@Tag("deployment")
 class SecurityTransitionTest {
 
     private static final String SECURED =

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("system")
 @Tag("swarm")
+@Tag("deployment")
 @Timeout(1800)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ComposeTest {

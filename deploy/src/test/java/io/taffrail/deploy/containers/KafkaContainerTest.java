@@ -21,6 +21,7 @@ import org.testcontainers.utility.DockerImageName;
 /** The image in users' tests: Testcontainers starts it like Kafka's own image. */
 @Tag("system")
 @Tag("swarm")
+@Tag("deployment")
 @Timeout(1800)
 class KafkaContainerTest {
 

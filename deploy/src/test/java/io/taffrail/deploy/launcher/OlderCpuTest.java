@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The build's startup cache, which the launcher creates as it does in images and packages. */
 @Tag("system")
+@Tag("swarm")
+@Tag("deployment")
 class OlderCpuTest {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final String LAUNCH =

@@ -103,6 +103,7 @@ class DebianPackageTest {
     /** It takes as long as all other tests here, and the package rarely changes. */
     @Test
     @Tag("swarm")
+    @Tag("deployment")
     void lintianFindsNoError() throws Exception {
         String file = Packages.debian().toString();
         Shell lintian =

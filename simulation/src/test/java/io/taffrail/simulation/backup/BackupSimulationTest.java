@@ -24,8 +24,9 @@ class BackupSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void everyCompletedBackupRestoresInASwarm() {
-        run(SEEDS, Integer.getInteger("seeds", 2_000));
+        Seeds.explore("BackupSimulationTest#oneSeed", seed -> new BackupSimulation(seed).run());
     }
 
     @Test
@@ -45,7 +46,8 @@ class BackupSimulationTest {
         "the last request of a restore is not sent, copy.backup.PartitionRestore, flush, NOTHING",
         "deleted records return, copy.kafka.Logs, deleteBefore, NOTHING",
     })
-    @Tag("slow")
+    @Tag("swarm")
+    @Tag("planted-bugs")
     void findsPlantedBugs(String what, String className, String method, Behaviour behaviour)
             throws Exception {
         BugHunt.in(BackupSimulation.class, new MutantLoader(className, method, behaviour))

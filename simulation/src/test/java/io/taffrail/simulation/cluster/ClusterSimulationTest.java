@@ -23,9 +23,9 @@ class ClusterSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void nothingAcknowledgedIsLostInASwarm() {
-        Seeds.assertCovered(
-                runSeeds(SEEDS, Integer.getInteger("seeds", 200_000)), CoveredPath.values());
+        Seeds.explore("ClusterSimulationTest#oneSeed", seed -> new ClusterSimulation(seed).run());
     }
 
     @Test

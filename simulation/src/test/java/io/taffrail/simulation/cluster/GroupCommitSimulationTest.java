@@ -24,8 +24,14 @@ class GroupCommitSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void acknowledgedRecordsSurviveASwarm() {
-        runSeeds(SEEDS, Integer.getInteger("seeds", 10_000));
+        Seeds.explore(
+                "GroupCommitSimulationTest#oneSeed",
+                seed -> {
+                    new GroupCommitSimulation(seed).run();
+                    return seed;
+                });
     }
 
     @Test
@@ -35,7 +41,6 @@ class GroupCommitSimulationTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("slow")
     @CsvSource({
         "a sync in place does not reach the disk, segment.SegmentFile, sync, NOTHING",
         "a truncated log that was synced in place stays in the journal, journal.Journal, forget, NOTHING",
@@ -50,6 +55,8 @@ class GroupCommitSimulationTest {
         "a damaged last frame goes unnoticed after a kill, journal.LastFrame, write, NOTHING",
         "a paced sync does not reach the disk, segment.SegmentFile, syncJournaled, NOTHING",
     })
+    @Tag("swarm")
+    @Tag("planted-bugs")
     void aPlantedBugIsFound(String what, String className, String methodName, Behaviour behaviour)
             throws Exception {
         var mutant = new MutantLoader("broker.storage." + className, methodName, behaviour);

@@ -8,7 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A passing simulation is meaningful only if it also finds planted bugs. */
-@Tag("slow")
+@Tag("swarm")
+@Tag("planted-bugs")
 class PlantedBugsTest {
 
     @ParameterizedTest(name = "{0}")
@@ -39,7 +40,6 @@ class PlantedBugsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("swarm")
     @CsvSource({
         "a stale ISR proposal is accepted, controller.decide.IsrRules, rejection, NOTHING",
         "a lost disk is not noticed, controller.decide.BrokerRules, hasLostItsLogs, NOTHING",

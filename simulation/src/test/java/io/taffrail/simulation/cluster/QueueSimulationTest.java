@@ -23,8 +23,9 @@ class QueueSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void everyRecordIsAccountedForInASwarm() {
-        run(SEEDS, Integer.getInteger("seeds", 5_000));
+        Seeds.explore("QueueSimulationTest#oneSeed", seed -> new QueueSimulation(seed).run());
     }
 
     @Test
@@ -44,7 +45,8 @@ class QueueSimulationTest {
         "the state log is not replayed, StateTable, replay, NOTHING",
         "an outcome is confirmed before it is stored, QueueWrites, isStored, TRUE",
     })
-    @Tag("slow")
+    @Tag("swarm")
+    @Tag("planted-bugs")
     void findsPlantedBugs(String what, String className, String method, Behaviour behaviour)
             throws Exception {
         find(what, className, method, behaviour);
@@ -52,6 +54,7 @@ class QueueSimulationTest {
 
     @ParameterizedTest(name = "{0}")
     @Tag("swarm")
+    @Tag("planted-bugs")
     @CsvSource({
         "a failed dead letter counts as written, DeadLetters, isWritten, TRUE",
         "the next record of a key does not wait for the write, Queue, mustReplicateBeforeDelivery, NOTHING",

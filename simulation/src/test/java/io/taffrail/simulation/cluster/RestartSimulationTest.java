@@ -27,12 +27,13 @@ class RestartSimulationTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("slow")
     @CsvSource({
         "recovery starts before the metadata has caught up, protocol.link.ControllerLink, ready",
         "the listeners close before leadership has moved, broker.ControlledShutdown, handOver",
         "the directories close before their logs, broker.partition.Partitions, close",
     })
+    @Tag("swarm")
+    @Tag("planted-bugs")
     void aStepThatStartsTooEarlyIsFound(String what, String className, String methodName)
             throws Exception {
         var mutant = new MutantLoader(className, methodName, Behaviour.COMPLETED);

@@ -22,8 +22,9 @@ class WebhookSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void everyRecordIsFinishedInASwarm() {
-        run(SEEDS, Integer.getInteger("seeds", 2_000));
+        Seeds.explore("WebhookSimulationTest#oneSeed", seed -> new WebhookSimulation(seed).run());
     }
 
     @Test
@@ -33,13 +34,14 @@ class WebhookSimulationTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("slow")
     @CsvSource({
         "an error status counts as a delivery, AttemptOutcome, ofStatus, FIRST_CONSTANT",
         "an outage spends attempts, ResultKind, isUnavailable, NOTHING",
         "a failing record counts as an outage, ResultKind, isUnavailable, TRUE",
         "a request outlasts its lock, Dispatcher, returnExpiring, NOTHING",
     })
+    @Tag("swarm")
+    @Tag("planted-bugs")
     void findsPlantedBugs(String what, String className, String method, Behaviour behaviour)
             throws Exception {
         BugHunt.in(
@@ -50,6 +52,7 @@ class WebhookSimulationTest {
 
     @ParameterizedTest(name = "{0}")
     @Tag("swarm")
+    @Tag("planted-bugs")
     @CsvSource({
         "Retry-After is ignored, DeliveryPolicy, hold, NOTHING",
         "a record is sent twice at once after a leader change, Dispatcher, isInFlight, NOTHING",

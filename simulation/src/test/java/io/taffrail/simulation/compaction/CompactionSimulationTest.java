@@ -26,8 +26,10 @@ class CompactionSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void eachKeyKeepsItsLatestRecordInASwarm() {
-        Seeds.assertCovered(runSeeds(SEEDS, Integer.getInteger("seeds", 10_000)), Event.values());
+        Seeds.explore(
+                "CompactionSimulationTest#oneSeed", seed -> new CompactionSimulation(seed).run());
     }
 
     /** Replays one seed: {@code -Dtest=CompactionSimulationTest#oneSeed -Dseed=…}. */
@@ -50,7 +52,8 @@ class CompactionSimulationTest {
         "an index of aborted transactions is lost with the power, storage.log.ProducerRecovery, add",
         "what is not replicated counts as ended, storage.producer.UnstableTransactions, awaitReplication",
     })
-    @Tag("slow")
+    @Tag("swarm")
+    @Tag("planted-bugs")
     void aPlantedBugIsFound(String what, String className, String methodName) throws Exception {
         var mutant = new MutantLoader("broker." + className, methodName, Behaviour.NOTHING);
         BugHunt.in(CompactionSimulation.class, mutant).mustFind(what, SEEDS);

@@ -23,8 +23,9 @@ class GatewaySimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void writesAreStoredOnceInASwarm() {
-        run(SEEDS, Integer.getInteger("seeds", 5_000));
+        Seeds.explore("GatewaySimulationTest#oneSeed", seed -> new GatewaySimulation(seed).run());
     }
 
     /** Replays one seed: {@code -Dtest=GatewaySimulationTest#oneSeed -Dseed=…}. */
@@ -47,7 +48,8 @@ class GatewaySimulationTest {
         "the leader ignores a condition, broker.api.AppendIfHandler, isUnchanged, TRUE",
         "a retry fails on its own record, broker.api.AppendIfHandler, isDuplicate, NOTHING",
     })
-    @Tag("slow")
+    @Tag("swarm")
+    @Tag("planted-bugs")
     void findsAPlantedBug(String what, String className, String method, Behaviour behaviour)
             throws Exception {
         BugHunt.in(GatewaySimulation.class, new MutantLoader(className, method, behaviour))

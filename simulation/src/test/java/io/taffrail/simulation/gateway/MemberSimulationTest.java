@@ -23,8 +23,9 @@ class MemberSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void noRecordIsSkippedInASwarm() {
-        run(SEEDS, Integer.getInteger("seeds", 3_000));
+        Seeds.explore("MemberSimulationTest#oneSeed", seed -> new MemberSimulation(seed).run());
     }
 
     /** Replays one seed: {@code -Dtest=MemberSimulationTest#oneSeed -Dseed=…}. */
@@ -52,7 +53,8 @@ class MemberSimulationTest {
         "the cache serves purged records, stream.SharedFetch, isDeleted, NOTHING, 83",
         "a partition with a backlog keeps its turn, stream.Turns, served, NOTHING, 29",
     })
-    @Tag("slow")
+    @Tag("swarm")
+    @Tag("planted-bugs")
     void findsAPlantedBug(
             String what, String className, String method, Behaviour behaviour, long first)
             throws Exception {
@@ -64,6 +66,7 @@ class MemberSimulationTest {
     }
 
     @Tag("swarm")
+    @Tag("planted-bugs")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "an id omits partitions that are not assigned yet, stream.Subscription, inherit, NOTHING, 548",

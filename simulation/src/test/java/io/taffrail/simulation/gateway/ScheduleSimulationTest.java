@@ -27,8 +27,9 @@ class ScheduleSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void recordsAreDeliveredOnceInASwarm() {
-        run(SEEDS, Integer.getInteger("seeds", 5_000));
+        Seeds.explore("ScheduleSimulationTest#oneSeed", seed -> new ScheduleSimulation(seed).run());
     }
 
     @ParameterizedTest
@@ -60,7 +61,8 @@ class ScheduleSimulationTest {
         "a repeated cancellation reports a delivery, gateway.schedule.Cancellations, wasCancelled, NOTHING",
         "failed records are not tried again, gateway.schedule.Retries, isDue, NOTHING",
     })
-    @Tag("slow")
+    @Tag("swarm")
+    @Tag("planted-bugs")
     void findsAPlantedBug(String what, String className, String method, Behaviour behaviour)
             throws Exception {
         BugHunt.in(ScheduleSimulation.class, new MutantLoader(className, method, behaviour))

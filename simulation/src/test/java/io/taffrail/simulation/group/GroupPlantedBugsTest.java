@@ -8,7 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The group simulation finds bugs planted in coordinators and members. */
-@Tag("slow")
+@Tag("swarm")
+@Tag("planted-bugs")
 class GroupPlantedBugsTest {
 
     private static final int SEEDS = 2_000;
@@ -38,7 +39,6 @@ class GroupPlantedBugsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("swarm")
     @CsvSource({
         "offsets are returned without confirming ownership, coordinator.CoordinatorLogWriter, isIdle, NOTHING",
         "a request from before the ownership is accepted, coordinator.OwnershipPeriod, mayBeOvertaken, NOTHING",

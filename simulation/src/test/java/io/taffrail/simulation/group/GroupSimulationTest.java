@@ -20,9 +20,9 @@ class GroupSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void groupInvariantsHoldInASwarm() {
-        Seeds.assertCovered(
-                runSeeds(SEEDS, Integer.getInteger("seeds", 20_000)), CoveredGroupPath.values());
+        Seeds.explore("GroupSimulationTest#oneSeed", seed -> new GroupSimulation(seed).run());
     }
 
     @Test

@@ -25,8 +25,9 @@ class MirrorSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void aPromotedTopicEqualsItsSourceInASwarm() {
-        run(SEEDS, Integer.getInteger("seeds", 2_000));
+        Seeds.explore("MirrorSimulationTest#oneSeed", seed -> new MirrorSimulation(seed).run());
     }
 
     @Test
@@ -64,7 +65,8 @@ class MirrorSimulationTest {
         "a promotion ignores writers, copy.mirror.Promotion, requireIdle, NOTHING",
         "a promotion does not wait for the records, copy.mirror.Promotion, awaitCopy, NOTHING",
     })
-    @Tag("slow")
+    @Tag("swarm")
+    @Tag("planted-bugs")
     void findsPlantedBugs(String what, String className, String method, Behaviour behaviour)
             throws Exception {
         BugHunt.in(MirrorSimulation.class, new MutantLoader(className, method, behaviour))
@@ -77,6 +79,7 @@ class MirrorSimulationTest {
         "a group is ahead of the records, copy.mirror.PositionCopy, isCopied, TRUE",
     })
     @Tag("swarm")
+    @Tag("planted-bugs")
     void findsRarePlantedBugs(String what, String className, String method, Behaviour behaviour)
             throws Exception {
         findsPlantedBugs(what, className, method, behaviour);

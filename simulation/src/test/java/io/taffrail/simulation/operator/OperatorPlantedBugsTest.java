@@ -8,7 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The simulation must find each of these planted regressions. */
-@Tag("slow")
+@Tag("swarm")
+@Tag("planted-bugs")
 class OperatorPlantedBugsTest {
 
     @ParameterizedTest(name = "{0}")
@@ -31,7 +32,6 @@ class OperatorPlantedBugsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("swarm")
     @CsvSource({
         "an older copy leads, OLDER_COPY, broker.recovery.StartCheck, isOfLastRun, TRUE",
         "an unmounted disk counts as a new one, EMPTY_DIRECTORY, broker.recovery.StartCheck, checkMissingDirectories, NOTHING",

@@ -20,10 +20,9 @@ class OperatorSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void noRecordIsLostOrRevivedInASwarm() {
-        Seeds.assertCovered(
-                runSeeds(Long.getLong("seed", SEEDS), Integer.getInteger("seeds", 10_000)),
-                Action.values());
+        Seeds.explore("OperatorSimulationTest#oneSeed", seed -> new OperatorSimulation(seed).run());
     }
 
     @Test

@@ -8,7 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A passing simulation is meaningful only if it also finds planted bugs. */
-@Tag("slow")
+@Tag("swarm")
+@Tag("planted-bugs")
 class PlantedBugsTest {
 
     private static final int SEEDS = 300;
@@ -43,7 +44,6 @@ class PlantedBugsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("swarm")
     @CsvSource({
         "a sync that runs while its log is truncated goes into the journal, journal.SyncTask, dropTail",
         "the journal begins again with segments unsynced, segment.Segment, syncJournaled",

@@ -23,8 +23,9 @@ class StorageSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void everySyncedRecordSurvivesASwarm() {
-        Seeds.assertCovered(runSeeds(SEEDS, Integer.getInteger("seeds", 20_000)), Mark.values());
+        Seeds.explore("StorageSimulationTest#oneSeed", seed -> new StorageSimulation(seed).run());
     }
 
     @Test

@@ -9,7 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The simulation must find each of these planted regressions. */
-@Tag("slow")
+@Tag("swarm")
+@Tag("planted-bugs")
 class TierPlantedBugsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
@@ -39,7 +40,6 @@ class TierPlantedBugsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("swarm")
     @CsvSource({
         "a sweep keeps old indexes, , broker.tier.Sweep, isUsed, TRUE",
         "the snapshot at the local start is not durable, , broker.storage.log.StartSnapshot, makeDurable, NOTHING",

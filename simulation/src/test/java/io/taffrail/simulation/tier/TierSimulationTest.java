@@ -20,10 +20,9 @@ class TierSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void bothTiersAreOneLogInASwarm() {
-        Seeds.assertCovered(
-                runSeeds(Long.getLong("seed", SEEDS), Integer.getInteger("seeds", 3_000)),
-                pathsOfFaults());
+        Seeds.explore("TierSimulationTest#oneSeed", seed -> new TierSimulation(seed).run());
     }
 
     private static TierPath[] pathsOfFaults() {
@@ -38,6 +37,7 @@ class TierSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void aLeaderMayCrashAfterAnyStepInASwarm() {
         for (long seed = 0; seed < 10; seed++) {
             assertThat(crashAtEachStep(seed, 1)).isPositive();

@@ -8,7 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The transaction simulation finds bugs planted in coordinators and brokers. */
-@Tag("slow")
+@Tag("swarm")
+@Tag("planted-bugs")
 class TransactionPlantedBugsTest {
 
     private static final String PLANTED_IN_COORDINATORS = "gateway.coordinator.";
@@ -26,7 +27,6 @@ class TransactionPlantedBugsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("swarm")
     @CsvSource({
         "transactions never time out, transaction.TransactionMachine, abort, NOTHING",
         "markers are not sent again, markers.MarkerDelivery, routeLater, NOTHING",

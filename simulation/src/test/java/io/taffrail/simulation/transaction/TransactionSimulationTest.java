@@ -22,8 +22,10 @@ class TransactionSimulationTest {
 
     @Test
     @Tag("swarm")
+    @Tag("simulations")
     void transactionsAreAtomicInASwarm() {
-        run(SEEDS, Integer.getInteger("seeds", 10_000));
+        Seeds.explore(
+                "TransactionSimulationTest#oneSeed", seed -> new TransactionSimulation(seed).run());
     }
 
     @ParameterizedTest
@@ -36,6 +38,7 @@ class TransactionSimulationTest {
     @ParameterizedTest
     @EnumSource
     @Tag("swarm")
+    @Tag("simulations")
     void aCrashAtEverySingleStepLeavesNoPartialTransaction(Victim victim) {
         dieAtEach(victim, 1);
     }

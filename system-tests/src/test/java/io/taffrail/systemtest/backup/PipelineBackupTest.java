@@ -57,6 +57,7 @@ class PipelineBackupTest {
 
     @Test
     @Tag("swarm")
+    @Tag("copies")
     void aRestoredExactlyOncePipelineSkipsNothing() throws Exception {
         backUpAndRestore("exactly_once_v2", "--position-topics", "connect-offset");
     }

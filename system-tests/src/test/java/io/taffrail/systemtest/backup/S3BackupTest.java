@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The same backups in a real S3 server, and backups during the fault run. */
 @Tag("swarm")
+@Tag("copies")
 @Tag("alone")
 class S3BackupTest extends BackupTest {
 

@@ -46,6 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
  * then compares. All checks share one browser and one cluster.
  */
 @Tag("system")
+@Tag("swarm")
+@Tag("monitoring")
 class DialogsPageTest {
 
     private static final int SCRIPT_S_MAX = 900;

@@ -28,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** What the overview says about groups of real Java and librdkafka consumers. */
 @Tag("system")
 @Tag("swarm")
+@Tag("monitoring")
 @Timeout(400)
 class GroupDiagnosesTest {
 

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
  * the accessibility of each new page.
  */
 @Tag("system")
+@Tag("swarm")
+@Tag("monitoring")
 class ManagementPagesTest {
 
     private static final int SCRIPT_S_MAX = 280;

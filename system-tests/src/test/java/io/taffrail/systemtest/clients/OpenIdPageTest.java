@@ -13,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Single sign-on in a browser, against npm's {@code oidc-provider}. */
 @Tag("system")
+@Tag("swarm")
+@Tag("monitoring")
 class OpenIdPageTest {
 
     private static final int SCRIPT_S_MAX = 150;

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.TestFactory;
  * checks, and prints a line for each.
  */
 @Tag("system")
+@Tag("swarm")
+@Tag("monitoring")
 class RecordsPageTest {
 
     private static final int SCRIPT_S_MAX = 400;

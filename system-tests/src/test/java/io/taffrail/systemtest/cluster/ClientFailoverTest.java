@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("alone")
 @Tag("swarm")
+@Tag("failover")
 class ClientFailoverTest {
     private static final int SCRIPT_S_MAX = 400;
 

@@ -23,6 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** A browser has every page of the dashboard open while a broker is killed and restarted. */
 @Tag("system")
 @Tag("alone")
+@Tag("swarm")
+@Tag("monitoring")
 class DashboardOutageTest {
 
     private static final int WALK_S_MAX = 240;

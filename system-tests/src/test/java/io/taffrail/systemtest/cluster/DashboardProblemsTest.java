@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("alone")
 @Tag("swarm")
+@Tag("monitoring")
 class DashboardProblemsTest {
 
     private static final int WALK_S_MAX = 180;

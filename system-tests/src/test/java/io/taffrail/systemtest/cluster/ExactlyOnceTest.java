@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("alone")
 @Tag("swarm")
+@Tag("failover")
 @ExtendWith(SharedCluster.class)
 class ExactlyOnceTest {
 

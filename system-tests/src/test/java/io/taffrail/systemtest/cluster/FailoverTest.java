@@ -22,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedCluster.class)
 class FailoverTest {
 
-    private static final int LEADERS_KILLED = Integer.getInteger("leader.kills", 2);
-
     @TempDir private static Path directory;
     private static LocalCluster cluster;
 
@@ -34,15 +32,26 @@ class FailoverTest {
 
     @Test
     void aTopicSurvivesTheLossOfSuccessiveLeaders() throws Exception {
-        cluster.createTopic("brokers", 1);
-        try (var load = startLoad(cluster.bootstrapServers(), "brokers")) {
+        killLeaders("brokers", 2);
+    }
+
+    @Test
+    @Tag("swarm")
+    @Tag("failover")
+    void aTopicSurvivesTheLossOfNineLeaders() throws Exception {
+        killLeaders("nine-leaders", 9);
+    }
+
+    private static void killLeaders(String topic, int kills) throws Exception {
+        cluster.createTopic(topic, 1);
+        try (var load = startLoad(cluster.bootstrapServers(), topic)) {
             load.forgetGaps();
-            for (int i = 0; i < LEADERS_KILLED; i++) {
-                String leader = "broker-" + cluster.partition("brokers", 0).leader().id();
+            for (int i = 0; i < kills; i++) {
+                String leader = "broker-" + cluster.partition(topic, 0).leader().id();
                 cluster.run("kill", leader);
                 awaitProgress(load);
                 cluster.run("start", leader);
-                cluster.awaitInSync("brokers");
+                cluster.awaitInSync(topic);
             }
             System.out.println("leaders killed: " + stopAndCheck(load));
         }

@@ -31,6 +31,8 @@ public class FaultRunTest {
     /** The runner reports every round and week, so a slow machine does not fail a run. */
     private static final Duration SILENCE_MAX = Duration.ofMinutes(8);
 
+    private static final int WEEKS = Integer.getInteger("life.weeks", 7);
+
     private static final String MIRRORED = "compared [1-9]\\d* records of the standby";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -49,20 +51,37 @@ public class FaultRunTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("aging")
     void aClusterThatIsLeftAloneStaysUpForWeeks() {
-        assumeLifeCanRun();
-        String options =
-                "--life 7 --rate 10 --mix power-loss-both,clock-back-gateway --quiet elections";
-
-        assertThat(run(1, options)).containsPattern(MIRRORED);
+        live("--mix power-loss-both,clock-back-gateway --quiet elections --life " + WEEKS);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"joined", "separate"})
+    @Test
     @Tag("swarm")
-    void aClusterThatIsLeftAloneStaysUpForAYear(String layout) {
+    @Tag("aging")
+    void joinedNodesThatAreLeftAloneStayUpForWeeks() {
+        live("--layout joined --mix none --quiet none --life " + WEEKS);
+    }
+
+    @Test
+    @Tag("swarm")
+    @Tag("joined")
+    void joinedNodesSurviveEveryOrdinaryFaultUnderLoadAndAtRest() {
+        live("--layout joined --life 0");
+    }
+
+    @Test
+    @Tag("swarm")
+    @Tag("separate")
+    void separateServicesSurviveEveryOrdinaryFaultUnderLoadAndAtRest() {
+        live("--layout separate --life 0");
+    }
+
+    private void live(String options) {
         assumeLifeCanRun();
-        run(System.currentTimeMillis(), "--life 40 --rate 10 --layout " + layout);
+        assertThat(run(System.currentTimeMillis(), "--rate 10 " + options))
+                .containsPattern(MIRRORED);
     }
 
     /** Without root, the runner skips the faults of disks and addresses. */
@@ -76,12 +95,14 @@ public class FaultRunTest {
 
     @Test
     @Tag("swarm")
+    @Tag("faults")
     void everyFeatureKeepsItsGuaranteesThroughALongMixOfFaults() {
         run(System.currentTimeMillis(), "--tls on --runs 2 --mix features");
     }
 
     @Test
     @Tag("swarm")
+    @Tag("failover")
     void transactionalProgramsSurviveTwentyPausesAndIsolationsOfGateways() {
         assumeTrue("root".equals(System.getProperty("user.name")), "Network faults need root");
         run(
@@ -91,6 +112,7 @@ public class FaultRunTest {
 
     @Test
     @Tag("swarm")
+    @Tag("joined")
     void groupsAndTransactionsResumeAfterEveryOrdinaryFault() {
         assumeLifeCanRun();
         run(
@@ -100,12 +122,14 @@ public class FaultRunTest {
 
     @Test
     @Tag("swarm")
+    @Tag("monitoring")
     void theOverviewAgreesWithRealWritesAndReads() {
         run(1, "--workload log --rate 10 --seconds 1 --mix diagnoses");
     }
 
     @Test
     @Tag("swarm")
+    @Tag("faults")
     void healthyGatewaysKeepSlowReadersConnected() {
         run(1, "--tls on --seconds 180 --mix add-partition,purge");
     }
@@ -113,6 +137,7 @@ public class FaultRunTest {
     @ParameterizedTest
     @ValueSource(strings = {"ext4", "xfs", "btrfs"})
     @Tag("swarm")
+    @Tag("disks")
     void theClusterRecoversFromFullDisks(String fileSystem) {
         assumeTrue(
                 "root".equals(System.getProperty("user.name"))

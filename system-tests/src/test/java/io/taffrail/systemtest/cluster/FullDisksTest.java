@@ -78,6 +78,7 @@ class FullDisksTest {
     }
 
     @Tag("swarm")
+    @Tag("disks")
     @Tag("alone")
     @ParameterizedTest
     @CsvSource({
@@ -92,6 +93,7 @@ class FullDisksTest {
     }
 
     @Tag("swarm")
+    @Tag("disks")
     @Tag("alone")
     @ParameterizedTest
     @CsvSource({
@@ -105,6 +107,7 @@ class FullDisksTest {
 
     /** The commits write three times the space that producers leave. */
     @Tag("swarm")
+    @Tag("disks")
     @Tag("alone")
     @ParameterizedTest
     @CsvSource({"100, 19", "8000, 192", "100000, 192"})

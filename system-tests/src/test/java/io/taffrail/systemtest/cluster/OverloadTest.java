@@ -77,12 +77,15 @@ class OverloadTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("load")
     void threeMixes() throws Exception {
         run(Long.getLong("seed", 1), 3, Duration.ZERO);
     }
 
     @Test
     @Tag("swarm")
+    @Tag("load")
     void tenMinutesOfMixes() throws Exception {
         run(
                 Long.getLong("seed", new Random().nextLong()),

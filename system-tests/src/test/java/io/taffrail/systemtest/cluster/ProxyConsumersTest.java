@@ -27,6 +27,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Tag("alone")
 @ExtendWith(SharedCluster.class)
+@Tag("swarm")
+@Tag("failover")
 class ProxyConsumersTest {
 
     private static final String V2 = "application/vnd.kafka.v2+json";

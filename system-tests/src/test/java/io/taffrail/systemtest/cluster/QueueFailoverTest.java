@@ -47,6 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Java, HTTP and WebSocket workers share a queue while they or the nodes are killed. */
 @Tag("swarm")
+@Tag("failover")
 @ExtendWith(SharedCluster.class)
 class QueueFailoverTest {
 

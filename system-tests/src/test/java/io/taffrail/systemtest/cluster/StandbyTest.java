@@ -46,6 +46,7 @@ class StandbyTest {
 
     @Test
     @Tag("swarm")
+    @Tag("copies")
     void threeNodesSwitchToTheirStandby() throws Exception {
         switchTwice(3, 500);
     }

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Tag("alone")
 @ExtendWith(SharedCluster.class)
+@Tag("swarm")
+@Tag("failover")
 class SubscribersTest {
 
     private static final int SUBSCRIBERS = 40;

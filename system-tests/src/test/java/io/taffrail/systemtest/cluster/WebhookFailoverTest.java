@@ -22,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A webhook's gateway is killed, and later its endpoint is down for 30 seconds. */
 @Tag("swarm")
+@Tag("failover")
 @Tag("system")
 @Tag("alone")
 class WebhookFailoverTest {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 @Tag("swarm")
+@Tag("storage")
 class LongCompactionTest {
 
     private static final Duration DURATION =

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Downloads Debezium, and starts a database and a worker. */
 @Tag("swarm")
+@Tag("clients")
 class ChangeDataCaptureTest {
 
     @TempDir private Path data;

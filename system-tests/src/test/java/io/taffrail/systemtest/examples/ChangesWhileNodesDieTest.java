@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Tag("alone")
 @Tag("swarm")
+@Tag("clients")
 @ExtendWith(SharedCluster.class)
 class ChangesWhileNodesDieTest {
 

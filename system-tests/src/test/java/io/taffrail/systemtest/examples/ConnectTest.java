@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 
 /** Downloads Kafka Connect, starts two workers, and kills one. */
 @Tag("swarm")
+@Tag("clients")
 class ConnectTest {
 
     @Test

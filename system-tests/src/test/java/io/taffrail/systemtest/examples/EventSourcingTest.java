@@ -19,6 +19,7 @@ class EventSourcingTest {
 
     @Test
     @Tag("swarm")
+    @Tag("clients")
     void mavenStartsItWithOnlyItsDirectory(@TempDir Path data) throws Exception {
         try (Standalone node = Standalone.start(Node.options(data));
                 var example = Example.copy("event-sourcing", node)) {

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("system")
 @Tag("swarm")
+@Tag("clients")
 class LiveOrdersTest {
 
     @Test

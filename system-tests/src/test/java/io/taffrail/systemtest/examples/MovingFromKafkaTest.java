@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * migrated from.
  */
 @Tag("swarm")
+@Tag("copies")
 class MovingFromKafkaTest {
 
     private static final Map<String, String> WITH_ACLS =

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 
 /** Downloads Flink, and starts a Flink cluster. */
 @Tag("swarm")
+@Tag("clients")
 class SqlTest {
 
     @Test

@@ -19,6 +19,7 @@ class StreamProcessingTest {
 
     @Test
     @Tag("swarm")
+    @Tag("clients")
     void mavenStartsItWithOnlyItsDirectory(@TempDir Path data) throws Exception {
         try (Standalone node = Standalone.start(Node.options(data));
                 var example = Example.copy("stream-processing", node)) {

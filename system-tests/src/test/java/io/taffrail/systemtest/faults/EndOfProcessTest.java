@@ -41,6 +41,7 @@ class EndOfProcessTest {
 
     /** Each case starts a node, which is slow. */
     @Tag("swarm")
+    @Tag("storage")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -33,8 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("smoke")
 class KillTest {
 
-    private static final int ROUNDS = Integer.getInteger("kill.rounds", 2);
-    private static final int RECORDS = Integer.getInteger("kill.records", 300_000);
     private static final int PARTITIONS = 3;
     private static final int VALUE_BYTES = 100;
     private static final long SEED = Long.getLong("seed", System.nanoTime());
@@ -43,14 +41,26 @@ class KillTest {
 
     @Test
     void everyAcknowledgedRecordSurvivesAKillOnceAndInOrder() throws Exception {
+        run(Integer.getInteger("kill.rounds", 2), Integer.getInteger("kill.records", 300_000));
+    }
+
+    @Test
+    @Tag("swarm")
+    @Tag("storage")
+    void everyAcknowledgedRecordSurvivesTwentyKills() throws Exception {
+        run(20, 1_000_000);
+    }
+
+    private void run(int rounds, int records) throws Exception {
         var random = new Random(SEED);
         System.out.println("KillTest: seed " + SEED);
         try (var node = new NodeProcess(directory)) {
             node.start();
-            for (int round = 0; round < ROUNDS; round++) {
+            for (int round = 0; round < rounds; round++) {
                 String topic = "kill-" + round;
                 create(node, topic);
-                long[] ackedOffsets = loadAndKill(node, topic, random.nextDouble(0.05, 0.95));
+                long[] ackedOffsets =
+                        loadAndKill(node, topic, records, random.nextDouble(0.05, 0.95));
                 awaitWordOfRecovery(node);
                 check(node, topic, ackedOffsets);
                 delete(node, topic);
@@ -66,13 +76,13 @@ class KillTest {
     }
 
     /** Returns the acknowledged offset of each record. */
-    private static long[] loadAndKill(NodeProcess node, String topic, double killAt)
+    private static long[] loadAndKill(NodeProcess node, String topic, int records, double killAt)
             throws Exception {
-        long[] ackedOffsets = new long[RECORDS];
+        long[] ackedOffsets = new long[records];
         var acked = new AtomicInteger();
         List<Exception> failures = new ArrayList<>();
         try (var producer = producer(node)) {
-            for (int i = 0; i < RECORDS; i++) {
+            for (int i = 0; i < records; i++) {
                 int number = i;
                 producer.send(
                         new ProducerRecord<>(topic, i % PARTITIONS, null, value(i)),
@@ -84,7 +94,7 @@ class KillTest {
                                 failures.add(failure);
                             }
                         });
-                if (i == (int) (RECORDS * killAt)) {
+                if (i == (int) (records * killAt)) {
                     // Before that, there may be no log to recover.
                     await().until(() -> acked.get() > 0);
                     node.kill();
@@ -94,11 +104,12 @@ class KillTest {
             producer.flush();
         }
         assertThat(failures).isEmpty();
-        assertThat(acked.get()).isEqualTo(RECORDS);
+        assertThat(acked.get()).isEqualTo(records);
         return ackedOffsets;
     }
 
     private static void check(NodeProcess node, String topic, long[] ackedOffsets) {
+        int records = ackedOffsets.length;
         int[] next = {0, 1, 2};
         long[] nextOffset = new long[PARTITIONS];
         int seen = 0;
@@ -111,9 +122,9 @@ class KillTest {
             consumer.seekToBeginning(partitions);
             assertThat(consumer.endOffsets(partitions).values().stream().mapToLong(o -> o).sum())
                     .as("records in the log of seed " + SEED)
-                    .isEqualTo(RECORDS);
+                    .isEqualTo(records);
             long deadline = System.nanoTime() + 60_000_000_000L;
-            while (seen < RECORDS && System.nanoTime() < deadline) {
+            while (seen < records && System.nanoTime() < deadline) {
                 for (var record : consumer.poll(Duration.ofMillis(500))) {
                     int number = ByteBuffer.wrap(record.value()).getInt();
                     int partition = record.partition();
@@ -137,7 +148,7 @@ class KillTest {
                 }
             }
         }
-        assertThat(seen).isEqualTo(RECORDS);
+        assertThat(seen).isEqualTo(records);
     }
 
     private static byte[] value(int number) {

@@ -28,10 +28,17 @@ import org.junit.jupiter.api.io.TempDir;
 class ManyPartitionsTest {
 
     private static final int TOPICS = 10;
-    private static final int PARTITIONS_EACH = Integer.getInteger("partitions", 300) / TOPICS;
-    private static final int PARTITIONS = TOPICS * PARTITIONS_EACH;
 
     @TempDir Path directory;
+    private int partitions = Integer.getInteger("partitions", 300) / TOPICS * TOPICS;
+
+    @Test
+    @Tag("swarm")
+    @Tag("storage")
+    void aCleanRestartOpensNoneOfAThousandLogs() throws Exception {
+        partitions = 1_000;
+        aCleanRestartOpensNoLog();
+    }
 
     @Test
     void aCleanRestartOpensNoLog() throws Exception {
@@ -64,10 +71,10 @@ class ManyPartitionsTest {
         }
     }
 
-    private static void createTopics(NodeProcess node) throws Exception {
+    private void createTopics(NodeProcess node) throws Exception {
         List<NewTopic> topics = new ArrayList<>();
         for (int i = 0; i < TOPICS; i++) {
-            topics.add(new NewTopic("many-" + i, PARTITIONS_EACH, (short) 1));
+            topics.add(new NewTopic("many-" + i, partitions / TOPICS, (short) 1));
         }
         try (Admin admin = Admin.create(client(node))) {
             admin.createTopics(topics).all().get();
@@ -75,7 +82,7 @@ class ManyPartitionsTest {
     }
 
     /** Writes a record to every partition, and expects the next offset. */
-    private static void fill(NodeProcess node, long offset) throws Exception {
+    private void fill(NodeProcess node, long offset) throws Exception {
         var serializer = new ByteArraySerializer();
         Map<String, Object> properties = client(node);
         properties.put("buffer.memory", 400L << 20);
@@ -83,7 +90,7 @@ class ManyPartitionsTest {
         properties.put("delivery.timeout.ms", 300_000);
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         try (var producer = new KafkaProducer<>(properties, serializer, serializer)) {
-            for (int i = 0; i < PARTITIONS; i++) {
+            for (int i = 0; i < partitions; i++) {
                 sent.add(
                         producer.send(
                                 new ProducerRecord<>(
@@ -118,13 +125,13 @@ class ManyPartitionsTest {
         }
     }
 
-    private static void say(String when, NodeProcess node) throws IOException {
+    private void say(String when, NodeProcess node) throws IOException {
         String status = Files.readString(Path.of("/proc", "" + node.pid(), "status"));
         String memory =
                 status.lines().filter(line -> line.startsWith("VmRSS")).findFirst().orElse("");
         System.out.printf(
                 "%d partitions, %s: %s, %d open logs; %s%n",
-                PARTITIONS,
+                partitions,
                 when,
                 memory.replaceAll("\\s+", " "),
                 openLogs(node),

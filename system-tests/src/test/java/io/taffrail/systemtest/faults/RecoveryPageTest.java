@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 @Tag("swarm")
+@Tag("storage")
 @Timeout(600)
 class RecoveryPageTest {
 

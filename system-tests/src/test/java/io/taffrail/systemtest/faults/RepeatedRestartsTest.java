@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A Streams application copies a topic, and consumers of both group protocols read the copy. */
 @Tag("system")
 @Tag("swarm")
+@Tag("storage")
 class RepeatedRestartsTest {
 
     private static final int PARTITIONS = 4;

@@ -126,6 +126,7 @@ class TieredCopiesTest {
 
     @Test
     @Tag("swarm")
+    @Tag("storage")
     void aCopyOfTheDisksReadsItsOwnRecordsAndDeletesNothingOfTheOriginal() throws Exception {
         start(copy);
         awaitRecovery(copy, EVENTS, values(0, 10));

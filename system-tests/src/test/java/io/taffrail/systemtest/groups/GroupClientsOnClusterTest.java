@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Tag("alone")
 @Tag("swarm")
+@Tag("failover")
 @ExtendWith(SharedCluster.class)
 class GroupClientsOnClusterTest {
 

@@ -60,6 +60,7 @@ class GroupClientsTest {
     @ParameterizedTest
     @EnumSource(names = "SPRING_CLASSIC")
     @Tag("swarm")
+    @Tag("clients")
     void readsInAGroupToo(GroupClient client) throws Exception {
         readsInAGroup(client);
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code web-ui/dev/backlog.mjs} against a node with default settings. */
 @Tag("system")
 @Tag("swarm")
+@Tag("load")
 class AcknowledgedBacklogTest {
 
     private static final int SCRIPT_S_MAX = 900;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 @Tag("swarm")
+@Tag("clients")
 class ConfluentSerializersTest {
 
     private static final Path CLIENT = NodePackages.DIRECTORY.resolveSibling("confluent");

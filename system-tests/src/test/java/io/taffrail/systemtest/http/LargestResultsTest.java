@@ -290,6 +290,7 @@ class LargestResultsTest {
 
     @Test
     @Tag("swarm")
+    @Tag("load")
     @Tag("alone")
     void noFormatEndsTheNode() throws Exception {
         sendAll(formats());
@@ -297,6 +298,7 @@ class LargestResultsTest {
 
     @Test
     @Tag("swarm")
+    @Tag("load")
     @Tag("alone")
     void noRouteCrashesTheNode() throws Exception {
         String topics =

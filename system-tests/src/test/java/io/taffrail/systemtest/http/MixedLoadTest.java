@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 @Tag("swarm")
+@Tag("load")
 @Tag("alone")
 class MixedLoadTest {
 

@@ -71,6 +71,7 @@ class Http2Test {
     }
 
     @Tag("swarm")
+    @Tag("proxies")
     @Test
     void anUploadMayBeQuietForLongerThanTomcatsTimeouts() throws Exception {
         assertThat(run("http2_node.mjs", "quiet"))

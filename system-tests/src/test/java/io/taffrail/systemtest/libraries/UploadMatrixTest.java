@@ -77,9 +77,13 @@ class UploadMatrixTest {
         }
     }
 
+    @Test
+    void curlUploadsBehindNginx() throws Exception {
+        eachClientUploadsOnOneRoute(Client.CURL, Route.NGINX);
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "CURL,NGINX",
         "REQUESTS,CADDY",
         "AIOHTTP,NGINX_TLS",
         "HTTP_CLIENT,DIRECT_TLS",
@@ -88,6 +92,8 @@ class UploadMatrixTest {
         "FETCH,TRAEFIK",
         "CHROMIUM,NGINX_TLS"
     })
+    @Tag("swarm")
+    @Tag("proxies")
     void eachClientUploadsOnOneRoute(Client client, Route route) throws Exception {
         assertStored(defaults, client, route, MANY);
         assertRejected(defaults, client, route);
@@ -112,6 +118,7 @@ class UploadMatrixTest {
     }
 
     @Tag("swarm")
+    @Tag("proxies")
     @Test
     void anUploadMayBeQuietForLongerThanTheDefaultTimeoutsOfProxies() throws Exception {
         assertStoredAfterPause(70);
@@ -173,6 +180,7 @@ class UploadMatrixTest {
     }
 
     @Tag("swarm")
+    @Tag("proxies")
     @ParameterizedTest
     @MethodSource("all")
     void everyClientUploadsOnEveryRoute(Client client, Route route) throws Exception {
@@ -184,6 +192,7 @@ class UploadMatrixTest {
 
     /** Python's libraries and Node's fetch do not offer HTTP/2. */
     @Tag("swarm")
+    @Tag("proxies")
     @ParameterizedTest
     @CsvSource({
         "CURL,DIRECT_TLS",

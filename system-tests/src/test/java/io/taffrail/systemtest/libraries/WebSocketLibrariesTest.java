@@ -92,6 +92,8 @@ class WebSocketLibrariesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("proxies")
     void slowMembersStayConnectedAndCommitWhatTheyConfirm() throws Exception {
         consumeSlowly(Route.DIRECT, 10);
     }
@@ -144,6 +146,7 @@ class WebSocketLibrariesTest {
     }
 
     @Tag("swarm")
+    @Tag("proxies")
     @ParameterizedTest
     @EnumSource(Route.class)
     void everySlowMember(Route route) throws Exception {
@@ -151,6 +154,7 @@ class WebSocketLibrariesTest {
     }
 
     @Tag("swarm")
+    @Tag("proxies")
     @ParameterizedTest
     @MethodSource("everyLibraryAndRoute")
     void everyFastMember(Library library, Route route) throws Exception {
@@ -158,6 +162,7 @@ class WebSocketLibrariesTest {
     }
 
     @Tag("swarm")
+    @Tag("proxies")
     @ParameterizedTest
     @MethodSource("everyLibraryAndRoute")
     void everyFastProducer(Library library, Route route) throws Exception {

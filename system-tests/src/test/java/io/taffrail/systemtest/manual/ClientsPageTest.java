@@ -33,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("system")
 @Tag("swarm")
+@Tag("clients")
 class ClientsPageTest {
 
     private static final Path INSTALL =

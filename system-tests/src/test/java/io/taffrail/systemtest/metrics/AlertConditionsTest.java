@@ -81,6 +81,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 @Tag("alone")
 @Tag("swarm")
+@Tag("monitoring")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class AlertConditionsTest {

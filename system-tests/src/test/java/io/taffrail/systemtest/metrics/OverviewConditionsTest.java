@@ -51,6 +51,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 @Tag("alone")
 @Tag("swarm")
+@Tag("monitoring")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class OverviewConditionsTest {

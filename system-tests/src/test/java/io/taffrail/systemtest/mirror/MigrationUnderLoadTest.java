@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * broker on each side meanwhile.
  */
 @Tag("swarm")
+@Tag("copies")
 class MigrationUnderLoadTest {
 
     private static final int KEYS = 10;

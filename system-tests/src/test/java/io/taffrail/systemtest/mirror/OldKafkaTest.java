@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Migrates from Kafka 2.8 with ZooKeeper, whose jars Maven downloads. */
 @Tag("system")
 @Tag("swarm")
+@Tag("copies")
 class OldKafkaTest {
 
     private static final Path JARS = Path.of("target", "old-kafka").toAbsolutePath();

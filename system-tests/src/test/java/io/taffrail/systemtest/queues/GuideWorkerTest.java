@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the Java worker of the queues guide on jobs that together outlast the default lock. */
 @Tag("system")
 @Tag("swarm")
+@Tag("clients")
 @Timeout(400)
 class GuideWorkerTest {
     private static final int JOBS = 400;

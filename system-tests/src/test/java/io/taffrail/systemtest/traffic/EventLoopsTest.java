@@ -59,6 +59,7 @@ class EventLoopsTest {
 
     @Test
     @Tag("swarm")
+    @Tag("load")
     void aLargeRequestMissesNoHeartbeat() throws Exception {
         run(5_000);
     }
