@@ -11,6 +11,7 @@
   <description>Objects in a directory or an S3 bucket, for backups and tiered storage.</description>
 
   <dependencies>
+    <dependency><groupId>io.taffrail</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>operations</artifactId></dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws-sdk.version}</version>

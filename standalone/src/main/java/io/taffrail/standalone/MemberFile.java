@@ -1,9 +1,9 @@
 package io.taffrail.standalone;
 
+import io.taffrail.kernel.disk.Disk;
 import io.taffrail.text.PropertiesText;
 import io.taffrail.text.TextFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -98,8 +98,6 @@ record MemberFile(
         Path next = Files.createTempFile(directory, ".", ".new");
         Files.writeString(next, text, StandardOpenOption.SYNC);
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Disk.real().syncDirectory(directory);
     }
 }

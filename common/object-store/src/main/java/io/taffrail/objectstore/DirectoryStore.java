@@ -1,5 +1,6 @@
 package io.taffrail.objectstore;
 
+import io.taffrail.kernel.disk.Disk;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -73,7 +74,7 @@ public final class DirectoryStore implements RandomAccessStore {
             } finally {
                 Files.deleteIfExists(temporary);
             }
-            sync(directory);
+            Disk.real().syncDirectory(directory);
         } catch (FileSystemException e) {
             throw described(e);
         }
@@ -141,13 +142,7 @@ public final class DirectoryStore implements RandomAccessStore {
             } catch (FileAlreadyExistsException e) {
                 // Another process has created it.
             }
-            sync(parent);
-        }
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory)) {
-            channel.force(true);
+            Disk.real().syncDirectory(parent);
         }
     }
 
@@ -244,7 +239,7 @@ public final class DirectoryStore implements RandomAccessStore {
                 confirmAbsence();
             } else if (root.equals(directory.getParent())) {
                 // Such an object can refer to deeper ones, and must not return without them.
-                sync(directory);
+                Disk.real().syncDirectory(directory);
             }
         } catch (FileSystemException e) {
             throw described(e);

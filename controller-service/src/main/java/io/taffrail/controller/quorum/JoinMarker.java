@@ -1,5 +1,6 @@
 package io.taffrail.controller.quorum;
 
+import io.taffrail.kernel.disk.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -138,8 +139,6 @@ public final class JoinMarker {
     }
 
     private void syncDirectory() throws IOException {
-        try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Disk.real().syncDirectory(directory);
     }
 }

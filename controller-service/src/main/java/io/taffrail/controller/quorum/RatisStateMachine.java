@@ -2,6 +2,7 @@ package io.taffrail.controller.quorum;
 
 import io.taffrail.controller.command.CommandCodec;
 import io.taffrail.controller.command.CommandReply;
+import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.ImageCodec;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -240,9 +241,6 @@ final class RatisStateMachine extends BaseStateMachine {
             throw e;
         }
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-        try (var directory =
-                FileChannel.open(temporary.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-            directory.force(true);
-        }
+        Disk.real().syncDirectory(path.toAbsolutePath().resolveSibling(""));
     }
 }
