@@ -47,15 +47,11 @@ final class RealFile implements AppendFile {
 
     @Override
     public void append(ByteBuffer[] buffers, int count) throws IOException {
-        write(channel, buffers, count);
-    }
-
-    private void write(FileChannel to, ByteBuffer[] buffers, int count) throws IOException {
         try {
             int first = 0;
             while (first < count) {
                 if (buffers[first].hasRemaining()) {
-                    to.write(buffers, first, count - first);
+                    channel.write(buffers, first, count - first);
                 } else {
                     first++;
                 }
@@ -70,8 +66,7 @@ final class RealFile implements AppendFile {
     public void appendUncached(ByteBuffer[] buffers, int count) throws IOException {
         DirectWrites writes = uncached == null ? new DirectWrites(path, false) : uncached;
         uncached = writes;
-        FileChannel direct = writes.channel();
-        if (direct == null) {
+        if (!writes.areAvailable()) {
             append(buffers, count);
             return;
         }
@@ -83,9 +78,18 @@ final class RealFile implements AppendFile {
         ByteBuffer last = buffers[count - 1];
         int end = last.limit();
         last.limit(end - last.remaining() % BLOCK_BYTES);
-        write(direct.position(channel.position()), buffers, count);
-        channel.position(direct.position());
-        append(last.limit(end));
+        channel.position(write(writes, buffers, count, channel.position()));
+        last.limit(end);
+        append(buffers, count);
+    }
+
+    private long write(DirectWrites writes, ByteBuffer[] buffers, int count, long position)
+            throws IOException {
+        try {
+            return writes.write(buffers, count, position);
+        } catch (IOException e) {
+            throw translated(e, path);
+        }
     }
 
     @Override
@@ -123,27 +127,21 @@ final class RealFile implements AppendFile {
     }
 
     @Override
-    public void overwrite(ByteBuffer bytes, long position) throws IOException {
-        write(channel, bytes, position);
-    }
-
-    @Override
     public void overwriteDurably(ByteBuffer blocks, long position) throws IOException {
         DirectWrites writes = durable == null ? new DirectWrites(path, true) : durable;
         durable = writes;
-        FileChannel direct = writes.channel();
-        if (direct == null) {
-            AppendFile.super.overwriteDurably(blocks, position);
-        } else {
-            write(direct, blocks, position);
+        long end = write(writes, new ByteBuffer[] {blocks}, 1, position);
+        if (blocks.hasRemaining()) {
+            AppendFile.super.overwriteDurably(blocks, end);
         }
     }
 
-    private void write(FileChannel to, ByteBuffer bytes, long position) throws IOException {
+    @Override
+    public void overwrite(ByteBuffer bytes, long position) throws IOException {
         long at = position;
         try {
             while (bytes.hasRemaining()) {
-                at += to.write(bytes, at);
+                at += channel.write(bytes, at);
             }
         } catch (IOException e) {
             throw translated(e, path);
