@@ -5,11 +5,13 @@ import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.log.Retention;
 import io.taffrail.broker.storage.log.Retention.SegmentAge;
 import io.taffrail.broker.storage.segment.TimeIndex;
+import io.taffrail.broker.storage.volume.Volume;
 import io.taffrail.kernel.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -47,6 +49,12 @@ final class ClosedLog {
             total += disk.size(LogFiles.path(directory, baseOffset, LogFiles.LOG));
         }
         return total;
+    }
+
+    static boolean hasSpareSpace(Volume disk, Path directory) throws IOException {
+        return Arrays.stream(baseOffsets(disk.list(directory)))
+                .mapToObj(baseOffset -> LogFiles.path(directory, baseOffset, LogFiles.LOG))
+                .anyMatch(disk.busyFiles()::hasSpareSpace);
     }
 
     static boolean hasActiveRecords(Disk disk, Path directory) throws IOException {

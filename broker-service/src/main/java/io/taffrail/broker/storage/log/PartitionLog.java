@@ -80,6 +80,7 @@ public final class PartitionLog {
         var recovery = new LogRecovery(start, validator.producerMemory());
         try {
             RecoveryReport report = recovery.recover();
+            recovery.state().segments.forEach(Segment::trimLater);
             return new PartitionLog(recovery.state(), start, validator, report, onFailure);
         } catch (IOException e) {
             recovery.state().close();

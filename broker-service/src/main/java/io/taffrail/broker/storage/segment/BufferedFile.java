@@ -47,6 +47,9 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
 
     private volatile @Nullable IOException failure;
 
+    /** The ticks until spare space is returned, or 0 if there is none. Guarded by this. */
+    private int ticksUntilTrim;
+
     private static final class Busy {
         final TailChunks chunks;
 
@@ -163,8 +166,38 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
     @Override
     public synchronized void append(ByteBuffer[] buffers, int count) throws IOException {
         isSealed = false;
+        trimLater();
         drain();
         file.append(buffers, count);
+    }
+
+    /** Any append, also one of an earlier run, can leave space beyond the end of the file. */
+    synchronized void trimLater() {
+        if (ticksUntilTrim == 0) {
+            busyFiles().addUntrimmed(this);
+        }
+        ticksUntilTrim = IDLE_TICKS_MAX;
+    }
+
+    @Override
+    public synchronized void trimIfIdle() {
+        if (ticksUntilTrim > 1 && !isSealed) {
+            ticksUntilTrim--;
+        } else {
+            trim();
+        }
+    }
+
+    private void trim() {
+        // A busy file needs its space, and returns it in writeThrough.
+        if (ticksUntilTrim > 0
+                && busy == null
+                && failure == null
+                && busyFiles().hasSpareSpace(path())) {
+            file.releasePreallocated();
+        }
+        ticksUntilTrim = 0;
+        busyFiles().removeUntrimmed(this);
     }
 
     /** Writes what is only in memory to the page cache, and returns the chunks to the pool. */
@@ -374,6 +407,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
             // Every later sync fails too, so the journal keeps the records.
             leave(Objects.requireNonNull(busy));
         }
+        trim();
         file.close();
     }
 }

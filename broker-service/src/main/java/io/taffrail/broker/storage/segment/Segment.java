@@ -386,6 +386,13 @@ public final class Segment {
         }
     }
 
+    /**
+     * Returns, in the background, any space that an earlier run left beyond the end of the file.
+     */
+    public void trimLater() {
+        records.trimLater();
+    }
+
     /** Includes files that were only read: an earlier process may have left them unsynced. */
     public List<AppendFile> filesToSync() {
         return files().stream()

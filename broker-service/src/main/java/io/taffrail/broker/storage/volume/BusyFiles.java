@@ -6,23 +6,28 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a directory that hold memory of the {@link TailPool}, and disk space for their next
- * appends. Thread-safe.
+ * appends. It also ticks the files that may have spare space without being busy. Thread-safe.
  */
 public final class BusyFiles {
 
     public interface Entry {
         /** Returns the memory and the space if the file has become idle. */
         void onTick() throws IOException;
+
+        /** Returns the space beyond the file's end if its appends have ended. */
+        void trimIfIdle();
     }
 
     private final Disk disk;
     private final Path directory;
     private final TailPool pool;
     private final Set<Entry> files = new LinkedHashSet<>();
+    private final Set<Entry> untrimmed = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Boolean canPreallocate;
     private volatile boolean isEnabled = true;
 
@@ -43,15 +48,29 @@ public final class BusyFiles {
 
     /** Makes memory available; false if appends must go to their files. It can take long. */
     public boolean prepare() {
-        if (!isEnabled) {
-            return false;
-        }
+        return isEnabled && canPreallocate() && pool.replenish();
+    }
+
+    /** Only on a file system where logs can be busy: others return such space themselves. */
+    public boolean hasSpareSpace(Path file) {
+        return disk.hasSpareSpace(file) && canPreallocate();
+    }
+
+    public void addUntrimmed(Entry file) {
+        untrimmed.add(file);
+    }
+
+    public void removeUntrimmed(Entry file) {
+        untrimmed.remove(file);
+    }
+
+    private boolean canPreallocate() {
         Boolean isSupported = canPreallocate;
         if (isSupported == null) {
             isSupported = disk.canPreallocate(directory);
             canPreallocate = isSupported;
         }
-        return isSupported && pool.replenish();
+        return isSupported;
     }
 
     public synchronized void add(Entry file) {
@@ -75,5 +94,6 @@ public final class BusyFiles {
         for (Entry each : all()) {
             each.onTick();
         }
+        untrimmed.forEach(Entry::trimIfIdle);
     }
 }

@@ -101,6 +101,14 @@ public interface Disk {
         return false;
     }
 
+    /**
+     * Whether a file takes much more space than it has bytes. XFS allocates ahead of appends, and
+     * never returns that space if the file was once {@link #preallocate}d.
+     */
+    default boolean hasSpareSpace(Path file) {
+        return false;
+    }
+
     /** Returns the space beyond the end of a file, which must not be written meanwhile. */
     default void releasePreallocated(Path file) {}
 

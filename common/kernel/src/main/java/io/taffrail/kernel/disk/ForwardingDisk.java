@@ -63,6 +63,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public boolean hasSpareSpace(Path file) {
+        return disk.hasSpareSpace(file);
+    }
+
+    @Override
     public void releasePreallocated(Path file) {
         disk.releasePreallocated(file);
     }

@@ -21,6 +21,9 @@ final class Preallocation {
     private static final int O_WRONLY_CLOEXEC = 0x80001;
     private static final int FALLOC_FL_KEEP_SIZE = 1;
 
+    /** A smaller file was never preallocated, and a smaller excess may be the file's metadata. */
+    private static final long SPARE_BYTES_MIN = 1 << 20;
+
     /** Linking takes about 100 ms, so it waits for the first use. */
     private static final class Calls {
         static final MethodHandle OPEN = link("open", ValueLayout.ADDRESS, ValueLayout.JAVA_INT);
@@ -40,6 +43,23 @@ final class Preallocation {
                     linker.defaultLookup().findOrThrow(name),
                     FunctionDescriptor.of(ValueLayout.JAVA_INT, parameters));
         }
+    }
+
+    /** Older C libraries lack it. Unlike that of stat, its result has one layout on all CPUs. */
+    private static final class Statx {
+        static final int AT_FDCWD = -100;
+        static final int WANTS_BLOCKS = 0x400;
+        static final int RESULT_BYTES = 256;
+        static final int BLOCKS_AT = 48;
+        static final int BLOCK_BYTES = 512;
+        static final MethodHandle CALL =
+                Calls.link(
+                        "statx",
+                        ValueLayout.JAVA_INT,
+                        ValueLayout.ADDRESS,
+                        ValueLayout.JAVA_INT,
+                        ValueLayout.JAVA_INT,
+                        ValueLayout.ADDRESS);
     }
 
     private Preallocation() {}
@@ -65,6 +85,26 @@ final class Preallocation {
                             Calls.ALLOCATE.invokeExact(
                                     descriptor, FALLOC_FL_KEEP_SIZE, position, bytes);
             return ((int) Calls.CLOSE.invokeExact(descriptor) | status) == 0;
+        } catch (Throwable unavailable) {
+            return false;
+        }
+    }
+
+    static boolean hasSpare(Path file) {
+        long sizeBytes = file.toFile().length();
+        if (sizeBytes < SPARE_BYTES_MIN) {
+            return false;
+        }
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment name = arena.allocateFrom(file.toString());
+            MemorySegment result = arena.allocate(Statx.RESULT_BYTES, Long.BYTES);
+            int status =
+                    (int)
+                            Statx.CALL.invokeExact(
+                                    Statx.AT_FDCWD, name, 0, Statx.WANTS_BLOCKS, result);
+            long takenBytes =
+                    result.get(ValueLayout.JAVA_LONG, Statx.BLOCKS_AT) * Statx.BLOCK_BYTES;
+            return status == 0 && takenBytes - sizeBytes > SPARE_BYTES_MIN;
         } catch (Throwable unavailable) {
             return false;
         }

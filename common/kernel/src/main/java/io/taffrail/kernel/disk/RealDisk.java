@@ -149,6 +149,11 @@ final class RealDisk implements Disk {
     }
 
     @Override
+    public boolean hasSpareSpace(Path file) {
+        return Preallocation.hasSpare(file);
+    }
+
+    @Override
     public void releasePreallocated(Path file) {
         Preallocation.release(file);
     }
