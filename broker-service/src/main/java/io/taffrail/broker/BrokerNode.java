@@ -287,6 +287,9 @@ public final class BrokerNode implements AutoCloseable {
             if (tiers.hasStore()) {
                 link.declareStore(tiers.storeAddress());
             }
+            if (opened.ignoresCase()) {
+                link.declareIgnoredCase();
+            }
             link.register(opened.directoryIds());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

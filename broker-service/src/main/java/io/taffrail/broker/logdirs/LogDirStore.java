@@ -432,6 +432,11 @@ public final class LogDirStore implements LogStore {
         return doubts.directoryIds();
     }
 
+    /** Whether the file system of any directory ignores letter case. */
+    public boolean ignoresCase() {
+        return dirs.directories().stream().anyMatch(LogDirectory::ignoresCase);
+    }
+
     /** A summary of the log recoveries so far. */
     public RecoverySummary recovered() {
         return recovered;

@@ -1,6 +1,7 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.NameTakenException;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.kernel.disk.DiskFullException;
@@ -21,7 +22,7 @@ final class LogOpening {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogOpening.class);
     private static final long RETRY_LEAVING_MS = 10;
-    private static final long RETRY_FULL_DISK_MS = 500;
+    private static final long RETRY_NO_ROOM_MS = 500;
 
     private final PartitionId id;
     private final LogStore store;
@@ -85,9 +86,9 @@ final class LogOpening {
         } catch (LogInDoubtException e) {
             // The partition resumes following when the doubt is resolved.
             onBroken.accept(new FollowResult.NotFollowing());
-        } catch (DiskFullException e) {
+        } catch (DiskFullException | NameTakenException e) {
             rejection(e);
-            loop.schedule(RETRY_FULL_DISK_MS, () -> attempt(work, onBroken));
+            loop.schedule(RETRY_NO_ROOM_MS, () -> attempt(work, onBroken));
         } catch (IOException e) {
             onBroken.accept(new FollowResult.Broken(rejection(e).message()));
         }

@@ -42,7 +42,26 @@ public record Profiles(Path directory) {
                     "Invalid profile name '%s'. Use up to 64 letters, digits, dots, dashes and underscores, starting with a letter or a digit."
                             .formatted(name));
         }
-        return directory.resolve(name + SUFFIX);
+        Path file = directory.resolve(name + SUFFIX);
+        if (Files.exists(file)) {
+            requireOwnFile(name);
+        }
+        return file;
+    }
+
+    /** A file system that ignores letter case would open, replace or delete another profile. */
+    private void requireOwnFile(String name) {
+        List<String> alike;
+        try {
+            alike = names().stream().filter(name::equalsIgnoreCase).toList();
+        } catch (IOException e) {
+            throw new CommandFailure("Cannot list the profiles in " + directory + ": " + e);
+        }
+        if (!alike.isEmpty() && !alike.contains(name)) {
+            throw new CommandFailure(
+                    "Profile name %s collides with profile %s, because the file system ignores letter case. Use that spelling, or another name."
+                            .formatted(name, alike.getFirst()));
+        }
     }
 
     public List<String> names() throws IOException {

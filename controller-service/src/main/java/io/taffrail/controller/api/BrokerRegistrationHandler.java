@@ -7,8 +7,6 @@ import io.taffrail.controller.decide.BrokerRules;
 import io.taffrail.controller.decide.FeatureRules;
 import io.taffrail.controller.decide.RebalanceRules;
 import io.taffrail.controller.liveness.NodeWatch;
-import io.taffrail.kernel.config.ClusterSettings;
-import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -19,7 +17,6 @@ import io.taffrail.protocol.wire.DeclaredSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationResponseData;
@@ -115,13 +112,6 @@ final class BrokerRegistrationHandler implements ApiHandler {
 
     private static Map<String, String> declared(
             BrokerRegistrationRequestData request, MetadataImage image) {
-        if (!ClusterSettings.areSupported(image)) {
-            return Map.of();
-        }
-        var declared = new TreeMap<>(DeclaredSettings.read(request));
-        if (image.featureLevel(RulesLevels.FEATURE) < RulesLevels.TIER_RULES) {
-            declared.remove(TierConfigs.URL);
-        }
-        return declared;
+        return DeclaredSettings.recorded(DeclaredSettings.read(request), image);
     }
 }

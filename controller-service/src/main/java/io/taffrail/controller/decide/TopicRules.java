@@ -8,6 +8,7 @@ import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.kernel.config.DeletionProtection;
+import io.taffrail.kernel.config.LetterCase;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -210,7 +211,8 @@ final class TopicRules {
                             name,
                             colliding));
         }
-        return Optional.empty();
+        return LetterCase.collision(image, name)
+                .map(text -> new Rejected(new Rejection(ErrorCode.INVALID_TOPIC_EXCEPTION, text)));
     }
 
     /** The replica assignment of the new partitions, or the reason for its rejection. */

@@ -3,6 +3,7 @@ package io.taffrail.broker.storage.directory;
 import io.taffrail.broker.storage.Checkpoint;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.NameTakenException;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.journal.JournalReplay;
@@ -49,6 +50,7 @@ public final class LogDirectory {
     private final Map<PartitionName, UUID> topicIds = new ConcurrentHashMap<>();
     private final Map<PartitionName, PartitionLog> openLogs = new ConcurrentHashMap<>();
     private final PartitionDirectories directories;
+    private final DirectoryNames names;
     private final StrayLogs strays;
     private final LogMoves moves;
     private final DirectoryCheckpoints checkpoints;
@@ -75,6 +77,7 @@ public final class LogDirectory {
         this.onOffline = onOffline;
 
         this.directories = new PartitionDirectories(disk, path);
+        this.names = new DirectoryNames(disk, path);
         this.strays = new StrayLogs(disk, path);
         this.damagedJournals = new DamagedJournals(disk, path, strays);
         this.checkpoints = DirectoryCheckpoints.read(disk, path);
@@ -133,6 +136,9 @@ public final class LogDirectory {
             disk.delete(cleanFile);
             disk.syncDirectory(path);
             directory.topicIds.putAll(directory.directories.load());
+            for (PartitionName each : directory.topicIds.keySet()) {
+                directory.names.claim(each);
+            }
             directory.directories.unrecognized().forEach(directory.strays::found);
             directory.replayJournal(ids);
             return directory;
@@ -209,7 +215,8 @@ public final class LogDirectory {
 
     /** The partitions in this directory and their topic IDs. Opens no log. */
     public Map<PartitionName, UUID> partitions() {
-        return Map.copyOf(topicIds);
+        // The order of Map.copyOf differs between JVMs, and a simulation must repeat.
+        return new HashMap<>(topicIds);
     }
 
     /** The topic ID of the partition's local files, or null if it has none here. */
@@ -221,7 +228,9 @@ public final class LogDirectory {
         return topicIds.containsKey(partition);
     }
 
-    /** Whether retention or compaction may have work to do in a closed log. */
+    /**
+     * Whether retention or compaction may have work to do in a closed log, or it has spare space.
+     */
     public boolean needsCleanup(PartitionName partition, LogConfig config, long nowMs)
             throws IOException {
         Path directory = path.resolve(partition.directoryName());
@@ -230,7 +239,8 @@ public final class LogDirectory {
                 || config.isCompacted()
                         && ClosedLog.hasDirty(
                                 disk, directory, checkpoints.compacted(partition).cleanOffset())
-                || config.hasCompactionDeadline() && ClosedLog.hasActiveRecords(disk, directory);
+                || config.hasCompactionDeadline() && ClosedLog.hasActiveRecords(disk, directory)
+                || ClosedLog.hasSpareSpace(disk, directory);
     }
 
     /** Reads the size of a log that is not open from its files. */
@@ -261,6 +271,15 @@ public final class LogDirectory {
 
     public LogMoves moves() {
         return moves;
+    }
+
+    DirectoryNames names() {
+        return names;
+    }
+
+    /** Whether names that differ only in letter case lead to the same directory. */
+    public boolean ignoresCase() {
+        return names.ignoresCase();
     }
 
     public StrayLogs strays() {
@@ -315,8 +334,11 @@ public final class LogDirectory {
             topicIds.put(partition, topicId);
             openLogs.put(partition, log);
             return log;
-        } catch (DamagedLogException | DiskFullException e) {
+        } catch (DamagedLogException | DiskFullException | NameTakenException e) {
             // The disk works; only this replica is affected.
+            if (known == null) {
+                names.release(partition);
+            }
 
             throw e;
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.taffrail.broker.storage.directory;
 import io.taffrail.broker.storage.BeforeTruncation;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogFiles;
+import io.taffrail.broker.storage.NameTakenException;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.log.PartitionLog;
@@ -27,6 +28,7 @@ public final class LogMoves {
     private final LogDirectory owner;
     private final Path path;
     private final Journal journal;
+    private final DirectoryNames names;
     private final StrayLogs strays;
     private final PartitionDirectories directories;
     private final DirectoryCheckpoints checkpoints;
@@ -44,6 +46,7 @@ public final class LogMoves {
         this.owner = owner;
         this.path = owner.path();
         this.journal = owner.journal();
+        this.names = owner.names();
         this.strays = owner.strays();
         this.directories = directories;
         this.checkpoints = checkpoints;
@@ -85,15 +88,22 @@ public final class LogMoves {
 
     /**
      * Sets aside any directory with the partition's name, because it is not known to be its log.
+     *
+     * @throws NameTakenException if it is the log of another partition
      */
     void makeRoomFor(PartitionName partition) throws IOException {
-        if (PartitionDirectories.hasContent(disk, path.resolve(partition.directoryName()))) {
+        names.claim(partition);
+        Path directory = path.resolve(partition.directoryName());
+        if (PartitionDirectories.hasContent(disk, directory)) {
             strays.setAside(
                     partition,
                     null,
                     "it has no topic id, and " + partition + " needs its directory name");
+        } else if (names.ignoresCase() && disk.exists(directory)) {
+            // An interrupted creation may have spelled it differently, and a start reads the name.
+            PartitionDirectories.delete(disk, directory);
         }
-        strays.forget(partition);
+        strays.forget(name -> names.isOf(partition, name));
         checkpoints.beforeCreation(partition);
     }
 
@@ -110,6 +120,7 @@ public final class LogMoves {
                 deleteInPlace(path.resolve(partition.directoryName()));
             }
         }
+        names.release(partition);
         checkpoints.forget(partition);
     }
 
@@ -129,6 +140,7 @@ public final class LogMoves {
         if (topicId != null) {
             strays.setAside(partition, topicId, why);
         }
+        names.release(partition);
         checkpoints.forget(partition);
     }
 
@@ -172,7 +184,14 @@ public final class LogMoves {
     /** Makes one of this directory's stray logs the log of a partition that has none. */
     public void adopt(StrayLog stray, PartitionName partition, UUID topicId) throws IOException {
         Path directory = path.resolve(partition.directoryName());
+        names.claim(partition);
         if (!stray.path().equals(directory)) {
+            if (names.isOf(partition, String.valueOf(stray.path().getFileName()))) {
+                names.release(partition);
+                throw new IOException(
+                        "%s differs from %s only in letter case, which its file system ignores. Adopt it into a topic with another name."
+                                .formatted(stray.path(), partition));
+            }
             makeRoomFor(partition);
             disk.delete(directory);
         }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -81,8 +82,8 @@ public final class StrayLogs {
     /**
      * Unlists a name that a replica's log is taking, so that it cannot be removed as a stray log.
      */
-    void forget(PartitionName partition) {
-        names.remove(partition.directoryName());
+    void forget(Predicate<String> isTaken) {
+        names.removeIf(isTaken);
     }
 
     private StrayLog describe(String name) throws IOException {

@@ -74,6 +74,22 @@ class WriteBehindTest {
                 Disk.real(), path, 1, "c", UUID::randomUUID, _ -> {}, Journal.Size.DEFAULT, limits);
     }
 
+    @Test
+    void spaceThatAnEarlierRunLeftIsReturnedEvenIfTheLogIsIdle() throws IOException {
+        directory.closeLog(ORDERS);
+        assertThat(directory.needsCleanup(ORDERS, LogConfig.DEFAULT, LogFixture.NOW_MS)).isFalse();
+        assertThat(Disk.real().preallocate(segment(), Files.size(segment()), 20 << 20)).isTrue();
+
+        assertThat(directory.needsCleanup(ORDERS, LogConfig.DEFAULT, LogFixture.NOW_MS)).isTrue();
+        log = openLog(directory);
+        for (int i = 0; i < 10; i++) {
+            directory.volume().busyFiles().tick();
+        }
+
+        assertThat(Disk.real().hasSpareSpace(segment())).isFalse();
+        assertThat(Files.readAllBytes(segment())).isEqualTo(appended.toByteArray());
+    }
+
     private static PartitionLog openLog(LogDirectory in) throws IOException {
         return in.openLog(ORDERS, new UUID(1, 2), LogConfig.DEFAULT, new BatchValidator());
     }

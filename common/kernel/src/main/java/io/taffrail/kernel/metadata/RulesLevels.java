@@ -13,7 +13,7 @@ public record RulesLevels(short min, short max) {
     public static final String FEATURE = "taffrail.rules";
 
     /** What this build supports. docs/guides/upgrade.md lists what each level enables. */
-    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 9);
+    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 10);
 
     /** The level from which gateways coordinate groups. */
     public static final short COORDINATED_GROUPS = 3;
@@ -129,6 +129,9 @@ public record RulesLevels(short min, short max) {
 
     /** From this level on, records can be scheduled for later delivery. */
     public static final short SCHEDULES = 9;
+
+    /** From this level on, brokers declare a file system that ignores letter case. */
+    public static final short LETTER_CASE = 10;
 
     public boolean includes(short level) {
         return level >= min && level <= max;

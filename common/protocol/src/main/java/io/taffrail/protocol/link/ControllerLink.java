@@ -1,10 +1,10 @@
 package io.taffrail.protocol.link;
 
 import io.taffrail.kernel.config.ClusterSettings;
+import io.taffrail.kernel.config.LetterCase;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.kernel.runtime.TimedExecutor;
@@ -154,15 +154,14 @@ public final class ControllerLink implements AutoCloseable {
                 settings.putAll(Map.of(TierConfigs.DECLARED, "true", TierConfigs.URL, address)));
     }
 
+    /** Declares that a log directory ignores letter case. Call before {@link #register}. */
+    public void declareIgnoredCase() {
+        loop.execute(() -> settings.put(LetterCase.IGNORED, "true"));
+    }
+
     /** How many of the settings the controllers record at the current rules level. */
     private int declarable() {
-        if (!ClusterSettings.areSupported(image())) {
-            return 0;
-        }
-        boolean omitsStore =
-                settings.containsKey(TierConfigs.URL)
-                        && image().featureLevel(RulesLevels.FEATURE) < RulesLevels.TIER_RULES;
-        return settings.size() - (omitsStore ? 1 : 0);
+        return DeclaredSettings.recorded(settings, image()).size();
     }
 
     /**

@@ -3,8 +3,11 @@ package io.taffrail.protocol.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.kernel.config.ClusterSettings;
+import io.taffrail.kernel.config.LetterCase;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.TierConfigs;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -40,6 +43,22 @@ public final class DeclaredSettings {
         declared.compute(Protections.SETTING, (name, _) -> given.get(name));
         declared.compute(TierConfigs.DECLARED, (name, _) -> given.get(name));
         declared.compute(TierConfigs.URL, (name, _) -> given.get(name));
+        declared.compute(LetterCase.IGNORED, (name, _) -> given.get(name));
         return declared;
+    }
+
+    /** The settings that the controllers record at the image's rules level. */
+    public static Map<String, String> recorded(Map<String, String> settings, MetadataImage image) {
+        var recorded = new TreeMap<>(settings);
+        recorded.keySet().removeIf(name -> image.featureLevel(RulesLevels.FEATURE) < levelOf(name));
+        return recorded;
+    }
+
+    private static short levelOf(String name) {
+        return switch (name) {
+            case TierConfigs.URL -> RulesLevels.TIER_RULES;
+            case LetterCase.IGNORED -> RulesLevels.LETTER_CASE;
+            default -> RulesLevels.CLUSTER_SETTINGS;
+        };
     }
 }
