@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Takes over or creates the stored state of a queue, then runs the waiting requests. */
 final class QueueStateLoad {
 
+    private static final int ALWAYS_SEARCHED = 64;
+
     private static final long TIMEOUT_MS = 4_000;
     private static final byte[] NOTHING = {};
 
@@ -63,8 +65,11 @@ final class QueueStateLoad {
             isWanted = true;
             failed.accept(failure);
         } else {
-            // A member with a short wait sends many fetches during one load.
-            waiting.removeIf(each -> each.hasEnded.getAsBoolean());
+            // A member with a short wait sends many fetches during one load. One request can add
+            // thousands of tasks, so a long list is searched only when it has doubled.
+            if (waiting.size() < ALWAYS_SEARCHED || Integer.bitCount(waiting.size()) == 1) {
+                waiting.removeIf(each -> each.hasEnded.getAsBoolean());
+            }
             waiting.add(new Waiting(task, failed, hasEnded));
         }
     }

@@ -11,6 +11,7 @@ import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.KeyedLists;
 import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -149,6 +150,9 @@ final class DeleteTopicsHandler implements ApiHandler {
                             .setErrorMessage(error.message());
             if (one.target().id() != null) {
                 result.setTopicId(KafkaUuids.wire(one.target().id()));
+                result.setName(
+                        KeyedLists.nameInResponse(
+                                result.name(), result.topicId(), deletions.size()));
             }
             response.responses().add(result);
         }

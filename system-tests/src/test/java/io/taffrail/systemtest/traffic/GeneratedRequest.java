@@ -28,6 +28,7 @@ final class GeneratedRequest {
     private String longList = "";
     private int version = -1;
     private int responseBytesMin;
+    private boolean isRejected;
 
     GeneratedRequest(ApiKeys api) {
         this.api = api;
@@ -56,7 +57,7 @@ final class GeneratedRequest {
         return with(field, (IntFunction<Object>) GeneratedRequest::scattered);
     }
 
-    /** Kafka's keyed collections take minutes to grow if the hash codes are close together. */
+    /** A node rejects a long list whose hash codes are close together. */
     private static int scattered(int index) {
         return (index * 0x9e3779b1) & Integer.MAX_VALUE;
     }
@@ -75,6 +76,16 @@ final class GeneratedRequest {
     GeneratedRequest returningAtLeast(int bytes) {
         responseBytesMin = bytes;
         return this;
+    }
+
+    /** The node must close the connection, because the request has too many equal keys. */
+    GeneratedRequest rejected() {
+        isRejected = true;
+        return this;
+    }
+
+    boolean isRejected() {
+        return isRejected;
     }
 
     ApiKeys api() {

@@ -4,11 +4,14 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.types.Schema;
+import org.apache.kafka.common.protocol.types.Type;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
@@ -73,6 +76,36 @@ final class LargestInputs {
                 .toList();
     }
 
+    /** For each list of the API, a request that repeats one element, and one with unknown ids. */
+    static Stream<GeneratedRequest> withEqualKeys(ApiKeys api, short version) {
+        Stream<GeneratedRequest> repeating =
+                listsOf(api.messageType.requestSchemas()[version])
+                        .distinct()
+                        .map(list -> of(api).listing(list));
+        if (api != ApiKeys.METADATA && api != ApiKeys.DELETE_TOPICS) {
+            return repeating;
+        }
+        IntFunction<Object> unknown = _ -> Uuid.randomUuid();
+        return Stream.concat(
+                repeating,
+                Stream.of(
+                        of(api).listing("topics")
+                                .with("name", null)
+                                .with("topic_id", unknown)
+                                .returningAtLeast(100 * KB)));
+    }
+
+    private static Stream<String> listsOf(Type type) {
+        return type instanceof Schema schema
+                ? Stream.of(schema.fields())
+                        .filter(field -> field.def.type.isArray())
+                        .flatMap(field ->
+                                Stream.concat(
+                                        Stream.of(field.def.name),
+                                        listsOf(field.def.type.arrayElementType().orElseThrow())))
+                : Stream.empty();
+    }
+
     private static List<GeneratedRequest> records() {
         // Each of its records gets an error of its own.
         var fromTheFuture = new SimpleRecord[3];
@@ -89,6 +122,7 @@ final class LargestInputs {
                         .returningAtLeast(100 * KB),
                 of(ApiKeys.LIST_OFFSETS).listing("partitions"),
                 of(ApiKeys.OFFSET_FOR_LEADER_EPOCH).listing("partitions"),
+                of(ApiKeys.DESCRIBE_PRODUCERS).listing("topics").rejected(),
                 of(ApiKeys.DESCRIBE_PRODUCERS)
                         .listing("partition_indexes")
                         .returningAtLeast(PRODUCERS * 30),

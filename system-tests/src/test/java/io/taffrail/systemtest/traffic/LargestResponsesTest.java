@@ -2,19 +2,24 @@ package io.taffrail.systemtest.traffic;
 
 import static io.taffrail.systemtest.traffic.LargestInputs.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.protocol.client.ClientConfig;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.systemtest.NodeProcess;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -46,7 +51,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Sends the request with the largest response of each Kafka API, several at once, to a node with
- * the default heap. Each must get a response, which may be an error.
+ * the default heap. Each must get a response, which may be an error. Requests with thousands of
+ * equal keys may be rejected instead.
  */
 @Tag("system")
 class LargestResponsesTest {
@@ -77,6 +83,12 @@ class LargestResponsesTest {
             for (GeneratedRequest input : inputs) {
                 long startNs = System.nanoTime();
                 byte[] frame = input.frame(versions.get(input.api()), defaults, ELEMENTS);
+                if (input.isRejected()) {
+                    assertThatThrownBy(() -> send(node, frame, RESPONSE_MS_MAX))
+                            .isInstanceOf(EOFException.class);
+                    assertThat(node.output()).containsPattern(input.api().name + ".*equal keys");
+                    continue;
+                }
                 List<Integer> sizes = sendAtOnce(node, input, frame);
                 System.out.printf(
                         "%s: %d bytes return %s in %d ms%n",
@@ -85,25 +97,61 @@ class LargestResponsesTest {
                         .as("the response to %s", input)
                         .isGreaterThanOrEqualTo(input.responseBytesMin());
             }
+            sendEqualKeys(node, versions, defaults);
+
             assertThat(highestVersions(node)).isEqualTo(versions);
             assertThat(node.output()).doesNotContain("OutOfMemoryError");
+        }
+    }
+
+    /** A table of Kafka's would take many minutes for any of these requests. */
+    private static void sendEqualKeys(
+            NodeProcess node, Map<ApiKeys, Short> versions, Map<String, Object> defaults)
+            throws IOException {
+        Map<String, Object> values = new HashMap<>(defaults);
+        values.putAll(Map.of("acks", 1, "timeout_ms", 1_000));
+        for (ApiKeys api : new TreeSet<>(versions.keySet())) {
+            for (GeneratedRequest input :
+                    LargestInputs.withEqualKeys(api, versions.get(api)).toList()) {
+                long startNs = System.nanoTime();
+                int size = 0;
+                try {
+                    size =
+                            send(
+                                    node,
+                                    input.frame(versions.get(api), values, ELEMENTS),
+                                    RESPONSE_MS_MAX / 2);
+                } catch (EOFException rejected) {
+                    // A rejection is as good as a response.
+                } catch (SocketTimeoutException e) {
+                    throw new AssertionError(input + " with equal keys got no response", e);
+                }
+                System.out.printf(
+                        "%s with equal keys: %d bytes in %d ms%n",
+                        input, size, (System.nanoTime() - startNs) / 1_000_000);
+                assertThat(size)
+                        .as("the response to %s", input)
+                        .isGreaterThanOrEqualTo(input.responseBytesMin());
+            }
+        }
+    }
+
+    /** Returns the size of the response. */
+    private static int send(NodeProcess node, byte[] frame, int timeoutMs) throws IOException {
+        try (var socket = new Socket("127.0.0.1", node.kafkaPort())) {
+            socket.setSoTimeout(timeoutMs);
+            socket.getOutputStream().write(frame);
+            var in = new DataInputStream(socket.getInputStream());
+            int size = in.readInt();
+            in.skipNBytes(size);
+            return size;
         }
     }
 
     /** Returns the sizes of the responses. */
     private static List<Integer> sendAtOnce(NodeProcess node, GeneratedRequest input, byte[] frame)
             throws IOException, InterruptedException {
-        Callable<Integer> client =
-                () -> {
-                    try (var socket = new Socket("127.0.0.1", node.kafkaPort())) {
-                        socket.setSoTimeout(RESPONSE_MS_MAX);
-                        socket.getOutputStream().write(frame);
-                        var in = new DataInputStream(socket.getInputStream());
-                        int size = in.readInt();
-                        in.skipNBytes(size);
-                        return size;
-                    }
-                };
+        Callable<Integer> client = () -> send(node, frame, RESPONSE_MS_MAX);
         List<Integer> sizes = new ArrayList<>();
         try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Future<Integer> each : clients.invokeAll(Collections.nCopies(AT_ONCE, client))) {

@@ -5,6 +5,7 @@ import static io.taffrail.kernel.access.Operation.DESCRIBE;
 
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.wire.KeyedLists;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
@@ -65,15 +66,20 @@ final class MetadataRules {
                         // In version 0, the emptied request has returned all topics.
                         response.topics().clear();
                     }
-                    topics.rejected().forEach(topic -> response.topics().add(denied(topic)));
+                    topics.rejected()
+                            .forEach(topic ->
+                                    response.topics().add(denied(topic, topics.rejected().size())));
                     return response;
                 });
     }
 
-    private static MetadataResponseTopic denied(MetadataRequestTopic topic) {
+    private static MetadataResponseTopic denied(MetadataRequestTopic topic, int listLength) {
         boolean isById = !topic.topicId().equals(Uuid.ZERO_UUID);
         return new MetadataResponseTopic()
-                .setName(isById ? null : topic.name())
+                .setName(
+                        isById
+                                ? KeyedLists.nameInResponse(null, topic.topicId(), listLength)
+                                : topic.name())
                 .setTopicId(topic.topicId())
                 .setErrorCode(DENIED);
     }

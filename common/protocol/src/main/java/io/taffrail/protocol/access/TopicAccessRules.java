@@ -8,6 +8,7 @@ import static io.taffrail.kernel.access.Operation.DESCRIBE_CONFIGS;
 
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.protocol.wire.KeyedLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -130,7 +131,9 @@ final class TopicAccessRules {
         }
         request.setTopics(topics.allowed());
         List<DeletableTopicResult> denied =
-                topics.rejected().stream().map(topic -> denied(context, topic)).toList();
+                topics.rejected().stream()
+                        .map(topic -> denied(context, topic, topics.rejected().size()))
+                        .toList();
         return amended(topics.hasAllowed(), denied);
     }
 
@@ -156,11 +159,13 @@ final class TopicAccessRules {
      * The name of a topic that was requested by id is returned only to callers who may describe it.
      */
     private static DeletableTopicResult denied(
-            AuthorizationContext context, DeleteTopicState topic) {
+            AuthorizationContext context, DeleteTopicState topic, int listLength) {
         String name = context.nameOf(topic.name(), topic.topicId());
         boolean isKnown =
                 topic.name() != null || name != null && context.allowsTopic(DESCRIBE, name);
-        return denied(isKnown ? name : null, topic.topicId());
+        return denied(
+                KeyedLists.nameInResponse(isKnown ? name : null, topic.topicId(), listLength),
+                topic.topicId());
     }
 
     private static DeletableTopicResult denied(@Nullable String name, Uuid id) {

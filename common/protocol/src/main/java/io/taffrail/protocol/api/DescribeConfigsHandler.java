@@ -1,5 +1,7 @@
 package io.taffrail.protocol.api;
 
+import static io.taffrail.kernel.metadata.ConfigResource.group;
+
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigSource;
@@ -12,6 +14,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -59,22 +62,43 @@ public final class DescribeConfigsHandler implements ApiHandler {
         var response = new DescribeConfigsResponseData();
         // Most resources have the same values. Sharing them keeps each within its reservation.
         Map<DescribeConfigsResourceResult, DescribeConfigsResourceResult> shared = new HashMap<>();
+        List<DescribeConfigsResourceResult> groupDefaults = null;
         for (DescribeConfigsResource resource : request.resources()) {
+            boolean isDefaultGroup = isGroupWithDefaults(resource, image);
+            if (isDefaultGroup && groupDefaults != null) {
+                response.results()
+                        .add(resultFor(resource).setConfigs(new ArrayList<>(groupDefaults)));
+                continue;
+            }
             DescribeConfigsResult result = describe(request, resource, image);
             result.configs().replaceAll(entry -> shared.computeIfAbsent(entry, first -> first));
             response.results().add(result);
+            if (isDefaultGroup) {
+                groupDefaults = result.configs();
+            }
         }
         exchange.respond(response);
+    }
+
+    /** Any name is a group, so a small request can list thousands that have the same response. */
+    private static boolean isGroupWithDefaults(
+            DescribeConfigsResource resource, MetadataImage image) {
+        return resource.resourceType() == ConfigResource.Type.GROUP.id()
+                && resource.configurationKeys() == null
+                && image.configs(group(resource.resourceName())).isEmpty();
+    }
+
+    private static DescribeConfigsResult resultFor(DescribeConfigsResource resource) {
+        return new DescribeConfigsResult()
+                .setResourceType(resource.resourceType())
+                .setResourceName(resource.resourceName());
     }
 
     private DescribeConfigsResult describe(
             DescribeConfigsRequestData request,
             DescribeConfigsResource resource,
             MetadataImage image) {
-        var result =
-                new DescribeConfigsResult()
-                        .setResourceType(resource.resourceType())
-                        .setResourceName(resource.resourceName());
+        DescribeConfigsResult result = resultFor(resource);
         return switch (ConfigResource.Type.forId(resource.resourceType())) {
             case TOPIC -> describeTopic(request, resource, image, result);
             case BROKER -> describeBroker(request, resource, image, result);

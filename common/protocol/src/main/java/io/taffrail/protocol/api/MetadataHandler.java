@@ -5,6 +5,7 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.LetterCase;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.ScheduleTopics;
@@ -14,12 +15,16 @@ import io.taffrail.protocol.access.AuthorizedOperations;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.KeyedLists;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -30,18 +35,23 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopicCollection;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Metadata 0–13 (KIP-516 topic ids, KIP-1102 rebootstrap). Creates unknown topics when allowed. */
 public final class MetadataHandler implements ApiHandler {
 
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataHandler.class);
     private static final ApiRange RANGE = ApiRange.of(ApiKeys.METADATA, 0, 13);
 
     private final Supplier<MetadataImage> images;
     private final Function<MetadataImage, EffectiveConfigs> configs;
     private final TopicCreation creation;
     private final LoopbackAdvice advice = new LoopbackAdvice();
+    private final AtomicReference<String> loggedCollision = new AtomicReference<>("");
 
     /**
      * @param configs this node's effective configuration
@@ -70,10 +80,10 @@ public final class MetadataHandler implements ApiHandler {
                 && !configs.apply(image).brokerBoolean(BrokerConfigs.AUTO_CREATE_TOPICS_ENABLE)) {
             missing.clear();
         }
-        Set<String> unauthorized = unauthorized(missing, exchange.access());
-        missing.removeAll(unauthorized);
+        Map<String, Errors> denied = denied(missing, image, exchange.access());
+        missing.removeAll(denied.keySet());
         if (missing.isEmpty() && schedules.isEmpty()) {
-            exchange.respond(buildResponse(exchange, request, image, unauthorized));
+            exchange.respond(buildResponse(exchange, request, image, denied));
         } else {
             (missing.isEmpty()
                             ? CompletableFuture.<Void>completedFuture(null)
@@ -84,7 +94,7 @@ public final class MetadataHandler implements ApiHandler {
                                     : creation.create(schedules))
                     .whenComplete((done, failure) ->
                             exchange.respond(
-                                    buildResponse(exchange, request, images.get(), unauthorized)));
+                                    buildResponse(exchange, request, images.get(), denied)));
         }
     }
 
@@ -114,17 +124,23 @@ public final class MetadataHandler implements ApiHandler {
     }
 
     /** The missing topics that the caller may not create. Automatic creation requires CREATE. */
-    private static Set<String> unauthorized(Set<String> missing, Access access) {
-        Set<String> unauthorized = new LinkedHashSet<>();
+    private Map<String, Errors> denied(Set<String> missing, MetadataImage image, Access access) {
+        Map<String, Errors> denied = new LinkedHashMap<>();
         for (String topic : missing) {
             boolean isAllowed =
                     access.allowsOnCluster(Operation.CREATE)
                             || access.allows(Operation.CREATE, ResourceKind.TOPIC, topic);
             if (!isAllowed) {
-                unauthorized.add(topic);
+                denied.put(topic, Errors.TOPIC_AUTHORIZATION_FAILED);
+            } else if (LetterCase.collision(image, topic).orElse(null) instanceof String why) {
+                denied.put(topic, Errors.INVALID_TOPIC_EXCEPTION);
+                // The response has no field for a message, and clients repeat the request.
+                if (!why.equals(loggedCollision.getAndSet(why))) {
+                    LOG.warn("cannot create a topic automatically: {}", why);
+                }
             }
         }
-        return unauthorized;
+        return denied;
     }
 
     private static Set<String> missing(
@@ -147,7 +163,7 @@ public final class MetadataHandler implements ApiHandler {
             Exchange exchange,
             MetadataRequestData request,
             MetadataImage image,
-            Set<String> unauthorized) {
+            Map<String, Errors> denied) {
         short version = exchange.version();
         List<Listeners.Reachable> reachable = Listeners.reachable(image, exchange.listener());
         advice.onAdvertised(exchange.peer().getAddress(), reachable);
@@ -166,6 +182,9 @@ public final class MetadataHandler implements ApiHandler {
         }
         // An empty list means all topics in version 0; later versions use null.
         boolean all = request.topics() == null || (version == 0 && request.topics().isEmpty());
+        // The table grows slowly with numbered names, and does so at its last expected element.
+        int count = all ? image.topics().size() : request.topics().size();
+        response.setTopics(new MetadataResponseTopicCollection(count + 1));
         if (all) {
             for (TopicImage topic : image.topics()) {
                 // A pattern subscription of librdkafka would receive the pending records at once.
@@ -175,15 +194,14 @@ public final class MetadataHandler implements ApiHandler {
             }
         } else {
             for (MetadataRequestTopic topic : request.topics()) {
-                response.topics().add(describe(topic, image));
+                response.topics().add(describe(topic, image, request.topics().size()));
             }
         }
-        for (String topic : unauthorized) {
-            Stream.of(topic, ScheduleTopics.of(topic))
+        for (var entry : denied.entrySet()) {
+            Stream.of(entry.getKey(), ScheduleTopics.of(entry.getKey()))
                     .map(response.topics()::find)
                     .filter(Objects::nonNull)
-                    .forEach(denied ->
-                            denied.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
+                    .forEach(each -> each.setErrorCode(entry.getValue().code()));
         }
         addAuthorizedOperations(request, response, exchange.access());
         return response;
@@ -205,7 +223,7 @@ public final class MetadataHandler implements ApiHandler {
     }
 
     private static MetadataResponseTopic describe(
-            MetadataRequestTopic requested, MetadataImage image) {
+            MetadataRequestTopic requested, MetadataImage image, int listLength) {
         boolean byId = !requested.topicId().equals(Uuid.ZERO_UUID);
         TopicImage topic =
                 byId
@@ -216,7 +234,8 @@ public final class MetadataHandler implements ApiHandler {
         }
         var missing = new MetadataResponseTopic().setTopicId(requested.topicId());
         if (byId) {
-            return missing.setName(null).setErrorCode(Errors.UNKNOWN_TOPIC_ID.code());
+            return missing.setName(KeyedLists.nameInResponse(null, requested.topicId(), listLength))
+                    .setErrorCode(Errors.UNKNOWN_TOPIC_ID.code());
         }
         boolean isInvalidName = TopicNames.violation(requested.name()).isPresent();
         return missing.setName(requested.name())

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.BoundedAccessor;
+import io.taffrail.protocol.wire.KeyCollisions;
 import io.taffrail.protocol.wire.MalformedFrame;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -24,6 +25,9 @@ final class RequestParser {
     private static final int ELEMENT_BYTES = 512;
 
     private static final int FIRST_VERSION_WITH_BATCHES = 3;
+
+    /** For the requests of other nodes. */
+    private static final long UNLIMITED = Long.MAX_VALUE;
 
     private final ApiRouter router;
     private final int controlRequestBytesMax;
@@ -60,7 +64,7 @@ final class RequestParser {
     }
 
     Parsed parse(ByteBuf frame) {
-        return parse(frame, Long.MAX_VALUE);
+        return parse(frame, UNLIMITED);
     }
 
     /**
@@ -101,10 +105,18 @@ final class RequestParser {
                             + handler.range().max());
         }
         try {
-            var accessor =
-                    new BoundedAccessor(
-                            bytes, (int) Math.min(Integer.MAX_VALUE, heapBytesMax / ELEMENT_BYTES));
+            int elementsMax = (int) Math.min(Integer.MAX_VALUE, heapBytesMax / ELEMENT_BYTES);
+            var accessor = new BoundedAccessor(bytes, elementsMax);
             var header = new RequestHeaderData(accessor, api.requestHeaderVersion(version));
+            if (heapBytesMax != UNLIMITED && ApiKeys.hasId(key)) {
+                int bodyAt = bytes.position();
+                accessor.beforeManyElements(() ->
+                        KeyCollisions.check(
+                                ApiKeys.forId(key),
+                                version,
+                                bytes.duplicate().position(bodyAt),
+                                elementsMax));
+            }
             ApiMessage request = handler.read(api, accessor, version);
             // Message sets of old clients are converted on the heap.
             boolean isCopied =

@@ -14,6 +14,7 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
@@ -77,6 +78,8 @@ final class ResponseSizes {
                                     topic.topicId().equals(Uuid.ZERO_UUID)
                                             ? topic.name()
                                             : topic.topicId());
+            case DescribeTopicPartitionsRequestData topics ->
+                    keepFirst(topics.topics(), each -> each.name());
             case DescribeConfigsRequestData configs -> keepFirst(configs.resources(), each -> each);
             case DescribeGroupsRequestData groups -> keepFirst(groups.groups(), id -> id);
             case ConsumerGroupDescribeRequestData groups -> keepFirst(groups.groupIds(), id -> id);

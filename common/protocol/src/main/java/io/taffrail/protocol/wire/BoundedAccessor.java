@@ -2,6 +2,7 @@ package io.taffrail.protocol.wire;
 
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a message from untrusted bytes. Generated readers compare an array's length with {@link
@@ -16,6 +17,7 @@ public final class BoundedAccessor extends ByteBufferAccessor {
     private final int elementsMax;
     private int lastNumber;
     private long elements;
+    private @Nullable Runnable check;
 
     /**
      * @param elementsMax the limit for all arrays of the message together
@@ -28,6 +30,13 @@ public final class BoundedAccessor extends ByteBufferAccessor {
     /** The array elements that were read: topics, partitions, groups and so on. */
     public long elements() {
         return elements;
+    }
+
+    /**
+     * Runs the check once, before enough elements are read to need it. Most requests have fewer.
+     */
+    public void beforeManyElements(Runnable check) {
+        this.check = check;
     }
 
     @Override
@@ -50,6 +59,10 @@ public final class BoundedAccessor extends ByteBufferAccessor {
         int remaining = Math.min(super.remaining(), ARRAY_ELEMENTS_MAX);
         if (lastNumber > 0 && lastNumber <= remaining) {
             elements += lastNumber;
+        }
+        if (elements > KeyedLists.UNCHECKED_ELEMENTS_MAX && check != null) {
+            check.run();
+            check = null;
         }
         lastNumber = 0;
         if (elements > elementsMax) {

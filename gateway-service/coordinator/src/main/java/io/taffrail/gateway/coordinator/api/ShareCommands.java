@@ -11,10 +11,12 @@ import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCommand.Item;
 import io.taffrail.protocol.wire.QueueResult;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 
 /** Sends a queue command, and returns errors for a topic or partitions that do not exist. */
 final class ShareCommands {
@@ -34,13 +36,21 @@ final class ShareCommands {
 
     private static CompletableFuture<List<QueueResult>> send(
             QueueLeaders leaders, String group, TopicImage topic, Action action, List<Item> items) {
-        Predicate<Item> exists = item -> topic.partition(item.partition()) != null;
-        List<Item> existing = items.stream().filter(exists).toList();
-        return leaders.send(QueueCommand.of(group, topic.id(), action, existing))
+        // A partition is sent once, however often a request repeats it. Its last item applies.
+        Map<Integer, Item> existing = new LinkedHashMap<>();
+        items.stream()
+                .filter(item -> topic.partition(item.partition()) != null)
+                .forEach(item -> existing.put(item.partition(), item));
+        return leaders.send(
+                        QueueCommand.of(group, topic.id(), action, List.copyOf(existing.values())))
                 .thenApply(results -> {
                     Iterator<QueueResult> next = results.iterator();
+                    Map<Integer, QueueResult> byPartition = new HashMap<>();
+                    existing.keySet().forEach(partition -> byPartition.put(partition, next.next()));
                     return items.stream()
-                            .map(item -> exists.test(item) ? next.next() : unknown(topic, item))
+                            .map(item ->
+                                    byPartition.computeIfAbsent(
+                                            item.partition(), _ -> unknown(topic, item)))
                             .toList();
                 });
     }
