@@ -11,6 +11,8 @@
 
 # shellcheck source=deploy/launcher/locale.sh
 . "$scripts/locale.sh"
+# shellcheck source=deploy/launcher/temporary.sh
+. "$scripts/temporary.sh"
 # shellcheck source=deploy/launcher/watch.sh
 . "$scripts/watch.sh"
 
@@ -64,7 +66,7 @@ run_node() { # main class, arguments …
   # The JVM itself only prints which memory is full.
   export full_heap="taffrail: this node is shutting down: its heap of ${TAFFRAIL_HEAP:-256m} is full: increase it, for example with TAFFRAIL_HEAP=512m"
   # shellcheck disable=SC2016,SC2046
-  exec "$JAVA_HOME/bin/java" $(collector_options) $node_options '-XX:OnOutOfMemoryError=echo "$full_heap" >&2' "-Xmx${TAFFRAIL_HEAP:-256m}" "$@"
+  exec_java $(collector_options) $node_options '-XX:OnOutOfMemoryError=echo "$full_heap" >&2' "-Xmx${TAFFRAIL_HEAP:-256m}" "$@"
 }
 
 # shellcheck disable=SC2086
@@ -88,7 +90,7 @@ run_command() { # main class, arguments …
       set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" "$@" ;;
     *) set -- $command_options -cp "$(class_path cli)" "$@" ;;
   esac
-  exec "$JAVA_HOME/bin/java" "-Dtaffrail.launcher=$launcher" "$@"
+  exec_java "-Dtaffrail.launcher=$launcher" "$@"
 }
 
 # Starts and stops a node once, so that the JVM writes its startup cache: later starts take a third of the time. With -Xrs a signal terminates it at once, instead

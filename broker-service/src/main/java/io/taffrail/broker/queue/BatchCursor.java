@@ -114,7 +114,7 @@ final class BatchCursor {
                 visitor.visit(reader);
             }
         } catch (CorruptBatchException e) {
-            throw new IOException(header + " is corrupt", e);
+            throw new IOException(header + " cannot be read: " + e.getMessage(), e);
         }
     }
 }

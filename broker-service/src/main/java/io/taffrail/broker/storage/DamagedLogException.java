@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage;
 
+import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -29,5 +30,14 @@ public final class DamagedLogException extends IOException {
     /** The base offset of the damaged segment, or -1 if its file has been removed. */
     public long segmentBaseOffset() {
         return segmentBaseOffset;
+    }
+
+    /** A library that cannot be loaded is no reason to repair the log. */
+    public static IOException unlessCodecMissing(
+            Path file, long position, long offset, CorruptBatchException cause) {
+        String message = String.valueOf(cause.getMessage());
+        return cause.isCodecMissing()
+                ? new IOException(message, cause)
+                : new DamagedLogException(file, position, offset, message);
     }
 }

@@ -40,7 +40,7 @@ public final class SqlEngine implements AutoCloseable {
             this.parser = new StatementParser(engine);
         } catch (LinkageError | IllegalStateException e) {
             throw new SqlFailure(
-                    "SQL requires DuckDB, whose native library could not be loaded (%s). Use a build of Taffrail for this platform. SQL is not available on arm64 with musl."
+                    "SQL requires DuckDB, whose native library could not be loaded (%s). Use a build of Taffrail for this platform, and a temporary directory that has free space and is not mounted noexec. SQL is not available on arm64 with musl."
                             .formatted(e.getCause() == null ? e : e.getCause()),
                     e);
         } catch (SQLException e) {

@@ -15,6 +15,7 @@ public final class FewPrograms {
             List.of(
                     "bash",
                     "cat",
+                    "chmod",
                     "cksum",
                     "curl",
                     "dirname",
@@ -25,7 +26,9 @@ public final class FewPrograms {
                     "head",
                     "locale",
                     "mkdir",
+                    "mktemp",
                     "mv",
+                    "rm",
                     "readlink",
                     "nice",
                     "stat",

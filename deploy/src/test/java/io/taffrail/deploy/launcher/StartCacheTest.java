@@ -33,7 +33,14 @@ class StartCacheTest {
         cache = Files.createDirectories(installed.resolve("cache"));
         Path lib = installed.resolve("lib");
         Path launcher = Files.createDirectories(lib.resolve("launcher"));
-        for (String name : List.of("cache.sh", "java.sh", "locale.sh", "taffrail.sh", "watch.sh")) {
+        for (String name :
+                List.of(
+                        "cache.sh",
+                        "java.sh",
+                        "locale.sh",
+                        "taffrail.sh",
+                        "temporary.sh",
+                        "watch.sh")) {
             Files.writeString(
                     launcher.resolve(name),
                     Files.readString(Path.of("launcher", name))

@@ -6,7 +6,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ final class EmbeddedNodeProcess {
      * such as SPRING_PROFILES_ACTIVE, which are meant for the program under test.
      */
     private static final Set<String> VARIABLES =
-            Set.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "TZ", "SystemRoot", "SYSTEMROOT");
+            Set.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "TZ");
 
     /**
      * Maps the options of {@code taffrail up} in the node's messages to the embedded cluster's
@@ -70,8 +69,9 @@ final class EmbeddedNodeProcess {
     }
 
     private static EmbeddedNodeProcess start() throws IOException {
+        NodePlatform.requireSupported(System.getProperty("os.name"));
         Path java = NodeJdk.home().resolve("bin").resolve("java");
-        Path files = Files.createTempDirectory("taffrail-embedded");
+        Path files = NodePlatform.createTemporaryDirectory();
         List<String> command = new ArrayList<>(List.of(java.toString()));
         String heap = System.getenv().getOrDefault("TAFFRAIL_HEAP", "512m");
         // The launcher's options, but with only C1, so that tests start sooner.

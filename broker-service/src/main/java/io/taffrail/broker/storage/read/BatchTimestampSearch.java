@@ -36,8 +36,7 @@ public final class BatchTimestampSearch {
             }
             return null;
         } catch (CorruptBatchException e) {
-            throw new DamagedLogException(
-                    file.path(), position, baseOffset, String.valueOf(e.getMessage()));
+            throw DamagedLogException.unlessCodecMissing(file.path(), position, baseOffset, e);
         }
     }
 
@@ -58,8 +57,7 @@ public final class BatchTimestampSearch {
             }
             return largest;
         } catch (CorruptBatchException e) {
-            throw new DamagedLogException(
-                    file.path(), position, baseOffset, String.valueOf(e.getMessage()));
+            throw DamagedLogException.unlessCodecMissing(file.path(), position, baseOffset, e);
         }
     }
 

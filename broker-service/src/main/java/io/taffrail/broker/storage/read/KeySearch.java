@@ -79,8 +79,7 @@ public final class KeySearch {
             }
             return new Found(newest, next);
         } catch (CorruptBatchException e) {
-            throw new DamagedLogException(
-                    file.path(), slice.position(), next, String.valueOf(e.getMessage()));
+            throw DamagedLogException.unlessCodecMissing(file.path(), slice.position(), next, e);
         }
     }
 }

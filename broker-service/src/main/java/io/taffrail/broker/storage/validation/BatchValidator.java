@@ -15,6 +15,7 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.StoredCompression;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,8 +193,21 @@ public final class BatchValidator {
         return null;
     }
 
+    /** Why the batch's codec, or the one in which the topic stores it, cannot be used. */
+    private @Nullable String codecFailure(LogConfig config) {
+        String failure =
+                Objects.requireNonNull(Compression.forId(header.compressionId())).loadFailure();
+        StoredCompression stored = config.compression();
+        return failure != null || stored == null || header.isControl()
+                ? failure
+                : stored.compression().loadFailure();
+    }
+
     private @Nullable Rejection validateRecords(
             ByteBuffer batches, int position, AppendOrigin origin, LogConfig config, long nowMs) {
+        if (codecFailure(config) instanceof String failure) {
+            return new Rejection(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, failure);
+        }
         RecordCheck check = origin.isUnchecked() ? config.recordCheck() : null;
         boolean needsKey = config.isCompacted() && !header.isControl();
         // Avoids overflow with extreme limits.

@@ -180,8 +180,11 @@ final class LegacyFetch implements ApiHandler {
                 if (unreadable.isTooLarge()) {
                     rejectAsTooLarge(topic, data, requested);
                 } else {
-                    data.setErrorCode(Errors.CORRUPT_MESSAGE.code())
-                            .setRecords(MemoryRecords.EMPTY);
+                    Errors error =
+                            unreadable.isCodecMissing()
+                                    ? Errors.UNSUPPORTED_COMPRESSION_TYPE
+                                    : Errors.CORRUPT_MESSAGE;
+                    data.setErrorCode(error.code()).setRecords(MemoryRecords.EMPTY);
                 }
             }
         }

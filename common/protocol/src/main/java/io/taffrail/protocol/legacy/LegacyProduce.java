@@ -126,7 +126,10 @@ final class LegacyProduce implements ApiHandler {
                                 data.setRecords(MemoryRecords.readableRecords(batch));
                                 return false;
                             } catch (CorruptBatchException corrupt) {
-                                error = Errors.CORRUPT_MESSAGE;
+                                error =
+                                        corrupt.isCodecMissing()
+                                                ? Errors.UNSUPPORTED_COMPRESSION_TYPE
+                                                : Errors.CORRUPT_MESSAGE;
                             }
                         }
                         return rejected.add(

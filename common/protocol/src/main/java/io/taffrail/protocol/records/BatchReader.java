@@ -113,6 +113,7 @@ public final class BatchReader implements AutoCloseable {
             throw new CorruptBatchException(
                     "unknown compression type " + header.compressionId() + ": expected 0 to 4");
         }
+        codec.requireLoaded();
         if (codec == Compression.SNAPPY) {
             SnappyFrames.check(body, decompressedBytesMax, bufferedBytesMax);
         }

@@ -37,6 +37,18 @@ public enum Compression {
         return ordinal();
     }
 
+    /** Why this process cannot use the codec, with the remedy, or null. */
+    public @Nullable String loadFailure() {
+        return NativeCodecs.failureOf(this);
+    }
+
+    void requireLoaded() throws CorruptBatchException {
+        String failure = loadFailure();
+        if (failure != null) {
+            throw CorruptBatchException.codecMissing(failure);
+        }
+    }
+
     /**
      * A stream of the decompressed bytes. Invalid input causes an {@link IOException} or an
      * unchecked exception from the codec when the stream is opened or read.

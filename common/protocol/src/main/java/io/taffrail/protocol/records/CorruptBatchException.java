@@ -1,32 +1,49 @@
 package io.taffrail.protocol.records;
 
-/** A batch cannot be read, because it is malformed or exceeds a limit. */
+/**
+ * A batch cannot be read, because it is malformed, exceeds a limit, or its codec cannot be loaded.
+ */
 public final class CorruptBatchException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final boolean isTooLarge;
+    private enum Kind {
+        MALFORMED,
+        TOO_LARGE,
+        CODEC_MISSING
+    }
+
+    private final Kind kind;
 
     public CorruptBatchException(String message) {
-        this(message, false);
+        this(message, Kind.MALFORMED);
     }
 
     CorruptBatchException(String message, Throwable cause) {
         super(message, cause);
-        this.isTooLarge = false;
+        this.kind = Kind.MALFORMED;
     }
 
-    private CorruptBatchException(String message, boolean isTooLarge) {
+    private CorruptBatchException(String message, Kind kind) {
         super(message);
-        this.isTooLarge = isTooLarge;
+        this.kind = kind;
     }
 
     /** Whether only a limit is exceeded, so that the batch may be intact. */
     public boolean isTooLarge() {
-        return isTooLarge;
+        return kind == Kind.TOO_LARGE;
+    }
+
+    /** Whether this process cannot load the codec's library, which says nothing about the batch. */
+    public boolean isCodecMissing() {
+        return kind == Kind.CODEC_MISSING;
+    }
+
+    static CorruptBatchException codecMissing(String message) {
+        return new CorruptBatchException(message, Kind.CODEC_MISSING);
     }
 
     static CorruptBatchException tooLarge(String message) {
-        return new CorruptBatchException(message, true);
+        return new CorruptBatchException(message, Kind.TOO_LARGE);
     }
 
     static CorruptBatchException tooLarge(String what, long sizeBytes, int bytesMax) {

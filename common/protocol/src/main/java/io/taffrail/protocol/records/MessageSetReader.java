@@ -154,6 +154,7 @@ public final class MessageSetReader {
         if (compressed == null) {
             throw new CorruptBatchException("a compressed message has no value");
         }
+        codec.requireLoaded();
         if (codec == Compression.SNAPPY) {
             SnappyFrames.check(compressed, uncompressedBytesMax, Integer.MAX_VALUE);
         }

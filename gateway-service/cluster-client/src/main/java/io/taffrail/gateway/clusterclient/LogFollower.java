@@ -150,11 +150,13 @@ public final class LogFollower {
     }
 
     private void retry(Rejection why, int attempt, Runnable again) {
-        boolean isDamaged = why.reason() == ErrorCode.CORRUPT_MESSAGE;
-        LOG.atLevel(isDamaged ? Level.ERROR : Level.DEBUG)
+        boolean isUnreadable =
+                why.reason() == ErrorCode.CORRUPT_MESSAGE
+                        || why.reason() == ErrorCode.UNSUPPORTED_COMPRESSION_TYPE;
+        LOG.atLevel(isUnreadable ? Level.ERROR : Level.DEBUG)
                 .log("cannot read {} at offset {}: {}", partition, position, why.message());
         loop.schedule(
-                isDamaged ? DAMAGE_RETRY_MS : BACKOFF.delayMs(attempt),
+                isUnreadable ? DAMAGE_RETRY_MS : BACKOFF.delayMs(attempt),
                 () -> {
                     if (!isClosed) {
                         again.run();

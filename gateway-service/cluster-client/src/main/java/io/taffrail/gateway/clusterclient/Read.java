@@ -125,6 +125,10 @@ public sealed interface Read {
     }
 
     static Rejection corrupt(CorruptBatchException e) {
-        return new Rejection(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+        return new Rejection(
+                e.isCodecMissing()
+                        ? ErrorCode.UNSUPPORTED_COMPRESSION_TYPE
+                        : ErrorCode.CORRUPT_MESSAGE,
+                String.valueOf(e.getMessage()));
     }
 }

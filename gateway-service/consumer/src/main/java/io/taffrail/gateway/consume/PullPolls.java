@@ -256,6 +256,7 @@ final class PullPolls {
         boolean isPermanent =
                 failure != null
                         && (failure.reason() == ErrorCode.CORRUPT_MESSAGE
+                                || failure.reason() == ErrorCode.UNSUPPORTED_COMPRESSION_TYPE
                                 || failure.reason() == ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         boolean isGone =
                 failure != null

@@ -219,7 +219,7 @@ public final class Search implements AutoCloseable {
                                 return matches.add(record) && found < plan.limit();
                             }));
         } catch (CorruptBatchException e) {
-            return CallResult.failure(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+            return CallResult.failure(Read.corrupt(e));
         }
     }
 

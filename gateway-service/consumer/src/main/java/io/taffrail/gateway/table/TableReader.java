@@ -326,7 +326,7 @@ public final class TableReader implements StoredKeys {
             });
             return CallResult.of(new Found(found[0], found[0] != null));
         } catch (CorruptBatchException e) {
-            return CallResult.failure(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+            return CallResult.failure(Read.corrupt(e));
         }
     }
 

@@ -164,6 +164,7 @@ public final class QueueWorker {
     /** Locks and delivers the records that are available now, and returns their receipts. */
     public CallResult<List<String>> receive(int limit, Options options, Destination destination)
             throws IOException, InterruptedException {
+        List<Job> jobs = List.of();
         List<String> undelivered = List.of();
         try (ReservedMemory heap =
                 services.memory().reading().takeInProgress(FETCH_BYTES + JSON_BYTES)) {
@@ -174,6 +175,7 @@ public final class QueueWorker {
                 return response.map(_ -> List.of());
             }
             hasFoundQueue = true;
+            jobs = received.jobs();
             var json = new JsonBytes(1024);
             List<String> encoded =
                     encode(
@@ -182,7 +184,6 @@ public final class QueueWorker {
                             requestedMs + received.lockMs(),
                             json,
                             heap);
-            List<Job> jobs = received.jobs();
             undelivered = jobs.stream().map(Job::receipt).toList();
             if (encoded.isEmpty()
                     || !destination.offer(
@@ -193,7 +194,10 @@ public final class QueueWorker {
             permission.recordRead(json.size());
             return CallResult.of(encoded);
         } catch (CorruptBatchException e) {
-            // The locks are left to expire, so that the delivery limit applies to these records.
+            // The locks of damaged records are left to expire, so that the delivery limit applies.
+            if (e.isCodecMissing()) {
+                undelivered = jobs.stream().map(Job::receipt).toList();
+            }
             return CallResult.failure(Read.corrupt(e));
         } finally {
             returnUndelivered(undelivered, 0);

@@ -92,17 +92,22 @@ final class DeliverySource {
     private CallResult<List<WebhookDelivery>> encode(
             Received received, long lockedMs, Priority priority, ReservedMemory heap) {
         var encoder = new Encoder(lockedMs, priority);
+        CorruptBatchException failure = null;
         for (Received.Part part : received.parts()) {
             try {
                 encoder.add(part, heap);
             } catch (CorruptBatchException e) {
-                // The other locks are left to expire, so that the delivery limit applies.
-                if (encoder.deliveries.isEmpty()) {
-                    return CallResult.failure(Read.corrupt(e));
+                // The locks of damaged records are left to expire, so that the delivery limit
+                // applies.
+                if (e.isCodecMissing()) {
+                    encoder.returnRest();
                 }
+                failure = e;
             }
         }
-        return CallResult.of(encoder.deliveries);
+        return failure != null && encoder.deliveries.isEmpty()
+                ? CallResult.failure(Read.corrupt(failure))
+                : CallResult.of(encoder.deliveries);
     }
 
     private final class Encoder {
@@ -111,13 +116,16 @@ final class DeliverySource {
         private final long lockedMs;
         private final Priority priority;
 
+        /** The jobs of the current part that are not encoded yet. */
+        private List<Job> left = List.of();
+
         Encoder(long lockedMs, Priority priority) {
             this.lockedMs = lockedMs;
             this.priority = priority;
         }
 
         void add(Received.Part part, ReservedMemory heap) throws CorruptBatchException {
-            List<Job> left = part.jobs();
+            left = part.jobs();
             Receipt first =
                     Objects.requireNonNull(Receipt.decode(left.getFirst().receipt(), group));
             String idPrefix =
@@ -142,6 +150,10 @@ final class DeliverySource {
                 chunk.encode(ENCODING, records, json, () -> take(jobs.next(), idPrefix));
                 left = left.subList(records.cardinality(), left.size());
             }
+            returnRest();
+        }
+
+        void returnRest() {
             left.forEach(job -> settlements.add(job.receipt(), Settlement.RETURN));
         }
 

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest.read;
 
+import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
@@ -29,6 +30,9 @@ public final class ProxyRecords {
     }
 
     public static ProblemException corrupt(CorruptBatchException e) {
+        if (e.isCodecMissing()) {
+            return new ProblemException(Problem.of(Read.corrupt(e)));
+        }
         return new ProblemException(
                 new Problem(
                         500,
