@@ -227,16 +227,24 @@ class BackupScheduleTest {
         produce("users", "gone", null, twoHoursAgo);
         produce("users", "stays", "kept", null);
         succeed("backup create TARGET --topic users");
+        assertThat(objectsWith("erased")).isNotEmpty();
         succeed("topic alter users -c min.compaction.lag.ms=3600000");
         await().atMost(Duration.ofMinutes(1)).until(() -> !values("users").contains("erased"));
 
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> {
                     succeed("backup create TARGET --topic users --keep 1");
-                    assertThat(Program.run("grep", "-rl", "erased", target.toString()).output())
-                            .isEmpty();
+                    assertThat(objectsWith("erased")).isEmpty();
                 });
-        assertThat(succeed("backup create TARGET --topic users")).contains("0 B were uploaded");
+        assertThat(objectsWith("kept")).isNotEmpty();
+        assertThat(succeed("backup create TARGET --topic users"))
+                .contains("of which 0 B were uploaded");
+    }
+
+    private List<String> objectsWith(String value) {
+        Program search = Program.run("grep", "-rl", value, target.toString());
+        assertThat(search.exitCode()).as(search.output()).isBetween(0, 1);
+        return search.output().lines().toList();
     }
 
     @Test

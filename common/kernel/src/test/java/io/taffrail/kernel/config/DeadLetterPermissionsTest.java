@@ -53,7 +53,10 @@ class DeadLetterPermissionsTest {
                                 creator,
                                 new AccessRules(ALLOW_EVERYONE, onSource),
                                 Unauthenticated.REJECTED))
-                .isNotNull();
+                .contains("without authentication", "again as an authorized user");
+        var aclsOnly = new AccessRules(new AccessSettings(true, Set.of(), false), onSource);
+        assertThat(rejection(creator, aclsOnly, Unauthenticated.ANONYMOUS))
+                .contains("User:ANONYMOUS needs", "WRITE on the dead-letter topic");
         AccessImage onBoth = onSource.with(anonymousAcl("dlq.jobs"));
         assertThat(
                         rejection(

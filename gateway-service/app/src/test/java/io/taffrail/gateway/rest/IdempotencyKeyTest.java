@@ -238,6 +238,11 @@ class IdempotencyKeyTest {
                             "k");
             assertThat(response.body()).contains("\"offset\":0,");
         }
+
+        assertThat(gateway.transactions().committed(HttpProbe.partition("buried"))).hasSize(1);
+        assertThat(http.get("/topics/buried/records?from=earliest").body())
+                .containsOnlyOnce("\"key\":\"a\"")
+                .containsOnlyOnce("\"value\":null");
     }
 
     static Stream<Api> withSchemas() {
