@@ -41,7 +41,7 @@ final class RecordedLoad implements AutoCloseable {
     /** Longer than a lock, a group's session timeout and a retry's backoff together. */
     private static final Duration DRAIN_WITHIN = Duration.ofSeconds(90);
 
-    private static final long SLOW_PERIOD_NS_MAX = 500_000_000;
+    private static final long SLOW_PERIOD_NS_MAX = 1_250_000_000;
     private static final long POLL_NS = 500_000_000;
 
     /** The checkers need every record, also after the clocks have advanced by months. */

@@ -75,6 +75,9 @@ final class Standby implements AutoCloseable {
 
     private void startMirror() throws IOException {
         List<String> command = new ArrayList<>(source.commandPrefix());
+        // Linux shares the CPU between sessions. Like a node, it must not get only part of the
+        // runner's.
+        command.add("setsid");
         command.addAll(List.of(home.resolve("taffrail").toString(), "mirror", "run"));
         command.addAll(List.of("-b", target.bootstrap(), "--source", source.bootstrap()));
         command.addAll(

@@ -40,12 +40,19 @@ public class FaultRunTest {
 
     @Test
     void everyFeatureKeepsItsGuaranteesThroughAShortMixOfFaults() {
-        String output =
-                run(
-                        1,
-                        "--tls on --rate 10 --seconds 1 --mix kill-leader,pause-3-controller,restart-gateway,vanish-many-workers,add-partition,purge");
+        mix("--rate 4 --mix kill-leader,pause-3-controller,restart-gateway");
+    }
 
-        assertThat(output)
+    @Test
+    @Tag("swarm")
+    @Tag("copies")
+    void theStoreAndTheStandbyFollowAPurgeAndANewPartitionDuringFaults() {
+        mix(
+                "--rate 10 --mix kill-leader,pause-3-controller,restart-gateway,vanish-many-workers,add-partition,purge");
+    }
+
+    private void mix(String options) {
+        assertThat(run(1, "--tls on --seconds 1 " + options))
                 .containsPattern("uploaded objects of records: [1-9]")
                 .containsPattern(MIRRORED);
     }
