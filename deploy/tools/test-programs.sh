@@ -95,10 +95,10 @@ check_librdkafka() {
   has_librdkafka || lacks 'confluent-kafka 2.12+' - - - - 'set LIBRDKAFKA_PYTHON to a Python that has it, or install micromamba'
 }
 
-# Sets COMPOSE to a command that can read the secured file. It needs no engine for that.
+# Sets COMPOSE to a command that can read the secured file. It needs no engine for that. Compose 1 prints its usage instead, and succeeds.
 find_compose() { # additional candidates …
   for candidate in "${COMPOSE:-}" 'docker compose' docker-compose "$@"; do
-    if [ -n "$candidate" ] && sh -c "$candidate -f docker-compose.yml -f docker-compose.secured.yml config --format json" >/dev/null 2>&1; then
+    if [ -n "$candidate" ] && sh -c "$candidate -f docker-compose.yml -f docker-compose.secured.yml config --format json" 2>/dev/null | grep -q '"services"'; then
       export COMPOSE="$candidate" && return
     fi
   done
@@ -153,6 +153,8 @@ check_test_programs() {
   fi
   if selects_part disks; then
     has mkfs.xfs || lacks mkfs.xfs xfsprogs - - -
+    { has mkfs.exfat && has mount.exfat-fuse; } || lacks exFAT 'exfatprogs exfat-fuse' - - -
+    has mergerfs || lacks mergerfs mergerfs - - -
     has mkfs.btrfs || lacks mkfs.btrfs btrfs-progs - - -
   fi
 }

@@ -92,7 +92,7 @@ class JoinTest {
 
     @Test
     @Tag("swarm")
-    @Tag("deployment")
+    @Tag("resizing")
     void aNodeNeedsAndKeepsItsOwnSecuritySettings() throws Exception {
         Path first = directory.resolve("a");
         Path second = directory.resolve("b");
@@ -150,7 +150,7 @@ class JoinTest {
 
     @Test
     @Tag("swarm")
-    @Tag("deployment")
+    @Tag("resizing")
     void aLostNodeIsRepairedAndThenReplacedAtItsAddress() throws Exception {
         String port = "" + FreePorts.nextPair();
         http =

@@ -42,6 +42,8 @@ class SqlDifferentialTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("clients")
     void avroMatchesATableOfItsTypes() throws Exception {
         topic.register(
                 SchemaType.AVRO,
@@ -62,6 +64,8 @@ class SqlDifferentialTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("clients")
     void protobufMatchesATableOfItsTypes() throws Exception {
         topic.register(
                 SchemaType.PROTOBUF,

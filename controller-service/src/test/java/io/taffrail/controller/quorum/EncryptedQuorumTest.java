@@ -87,6 +87,8 @@ class EncryptedQuorumTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("failover")
     void controllersCommunicateAfterEachRestartThatDisablesEncryption() throws Exception {
         try (var controllers = new ThreeControllers(directory, 1_000)) {
             controllers.encryptBy(keys(false));

@@ -78,6 +78,8 @@ class PortableScriptsTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("deployment")
     void aClusterStartsStoresARecordPausesAndStops() throws Exception {
         String data = " --data \"$WORK\"";
         try {

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The files of both packages, outside the source tree. */
 @Tag("system")
+@Tag("swarm")
+@Tag("deployment")
 class ContentsTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

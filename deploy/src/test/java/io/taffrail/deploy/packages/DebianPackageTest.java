@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package, installed under a temporary root directory. */
 @Tag("system")
+@Tag("swarm")
+@Tag("deployment")
 class DebianPackageTest {
 
     /**
@@ -100,10 +102,7 @@ class DebianPackageTest {
         }
     }
 
-    /** It takes as long as all other tests here, and the package rarely changes. */
     @Test
-    @Tag("swarm")
-    @Tag("deployment")
     void lintianFindsNoError() throws Exception {
         String file = Packages.debian().toString();
         Shell lintian =

@@ -26,6 +26,13 @@ class RestartSimulationTest {
         assertThat(runs).anyMatch(run -> run.containsKey(CoveredPath.STOPPED_CLEANLY));
     }
 
+    @Test
+    @Tag("swarm")
+    @Tag("simulations")
+    void aControlledShutdownLeavesNothingToRecoverInASwarm() {
+        Seeds.explore("RestartSimulationTest#oneSeed", seed -> new RestartSimulation(seed).run());
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "recovery starts before the metadata has caught up, protocol.link.ControllerLink, ready",

@@ -34,7 +34,8 @@ class ScheduleSimulationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("slow")
+    @Tag("swarm")
+    @Tag("simulations")
     void theOwnerCanCrashOrPauseAtEachStep(boolean isPause) {
         for (int step = 0; step < STEPS; step++) {
             var tally = ScheduleSimulation.withFaultAt(step, isPause).run();

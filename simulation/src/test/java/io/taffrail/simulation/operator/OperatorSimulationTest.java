@@ -26,7 +26,8 @@ class OperatorSimulationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("swarm")
+    @Tag("simulations")
     void noRecordIsLostByPlannedRebalances() {
         long first = Long.getLong("seed", 0);
         int rebalances = 0;

@@ -55,7 +55,9 @@ class TierSimulationTest {
                 }
             } catch (RuntimeException | AssertionError failure) {
                 throw new AssertionError(
-                        "seed %d with a crash at step %d".formatted(seed, step), failure);
+                        "seed %d with a crash at step %d%n  replay: ./test --swarm simulations '-Dtest=TierSimulationTest#aLeaderMayCrash*'"
+                                .formatted(seed, step),
+                        failure);
             }
         }
     }

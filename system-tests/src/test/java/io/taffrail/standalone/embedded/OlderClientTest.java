@@ -26,6 +26,8 @@ import org.slf4j.LoggerFactory;
  * libraries.
  */
 @Tag("system")
+@Tag("swarm")
+@Tag("clients")
 class OlderClientTest {
 
     private static final Path TARGET = Path.of("target").toAbsolutePath();

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
+@Tag("swarm")
+@Tag("copies")
 class RestoredEndpointsTest {
 
     @TempDir Path directory;

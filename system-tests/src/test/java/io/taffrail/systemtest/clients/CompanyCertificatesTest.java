@@ -31,6 +31,8 @@ import org.springframework.web.util.UriComponentsBuilder;
  */
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("swarm")
+@Tag("deployment")
 class CompanyCertificatesTest {
 
     private static final String OPENSSL =

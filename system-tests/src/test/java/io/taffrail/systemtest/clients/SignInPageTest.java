@@ -12,6 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Users sign in to the dashboard, are denied unauthorized actions, and sign out. */
 @Tag("system")
+@Tag("swarm")
+@Tag("monitoring")
 class SignInPageTest {
 
     private static final int SCRIPT_S_MAX = 180;

@@ -99,6 +99,8 @@ class FailoverTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("failover")
     void aLeaderThatStaysSuspendedIsTerminatedSoThatItsClientsContinue() throws Exception {
         cluster.createTopic("stopped", 1);
         String leader = "broker-" + cluster.partition("stopped", 0).leader().id();
@@ -119,6 +121,8 @@ class FailoverTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("failover")
     void aLeaderWithAFullHeapExitsAndTheOthersContinue() throws Exception {
         cluster.createTopic("full", 1);
         String leader = "broker-" + cluster.partition("full", 0).leader().id();

@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("system")
 @Tag("swarm")
-@Tag("deployment")
+@Tag("resizing")
 @Tag("alone")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class GrowTest {

@@ -74,7 +74,7 @@ class TieredTopicTest {
 
     @Test
     @Tag("swarm")
-    @Tag("storage")
+    @Tag("tiering")
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void twoGigabytesSurviveTheLossOfABrokerAndOfTheStore() throws Exception {
         run(2_000_000, 100_000_000);

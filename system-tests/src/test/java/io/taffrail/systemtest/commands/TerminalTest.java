@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs commands on a pseudo-terminal, which util-linux's {@code script} provides. */
 @Tag("system")
 @EnabledOnOs(OS.LINUX)
+@Tag("swarm")
+@Tag("deployment")
 class TerminalTest {
     private static final Path SCRIPT = Path.of("/usr/bin/script");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

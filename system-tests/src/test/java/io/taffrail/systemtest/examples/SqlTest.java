@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Downloads Flink, and starts a Flink cluster. */
+@Tag("alone")
 @Tag("swarm")
 @Tag("clients")
 class SqlTest {

@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
+@Tag("swarm")
+@Tag("clients")
 class StreamProcessingTest {
 
     @Test
@@ -18,8 +20,6 @@ class StreamProcessingTest {
     }
 
     @Test
-    @Tag("swarm")
-    @Tag("clients")
     void mavenStartsItWithOnlyItsDirectory(@TempDir Path data) throws Exception {
         try (Standalone node = Standalone.start(Node.options(data));
                 var example = Example.copy("stream-processing", node)) {

@@ -35,6 +35,8 @@ class EndOfProcessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-Acceptor", "partitions-0"})
+    @Tag("swarm")
+    @Tag("storage")
     void theLossOfAThreadStopsTheNodeAndReportsTheThread(String thread) throws Exception {
         endsTheNode(thread);
     }

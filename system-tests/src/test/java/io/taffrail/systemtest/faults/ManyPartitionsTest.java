@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One broker with many partitions: the cost of a start must not grow with its logs. */
 @Tag("system")
+@Tag("swarm")
+@Tag("storage")
 class ManyPartitionsTest {
 
     private static final int TOPICS = 10;
@@ -33,8 +35,6 @@ class ManyPartitionsTest {
     private int partitions = Integer.getInteger("partitions", 300) / TOPICS * TOPICS;
 
     @Test
-    @Tag("swarm")
-    @Tag("storage")
     void aCleanRestartOpensNoneOfAThousandLogs() throws Exception {
         partitions = 1_000;
         aCleanRestartOpensNoLog();

@@ -40,8 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The steps of docs/guides/recovery.md on a single node, with real processes and Kafka's client.
  */
 @Tag("system")
-@Tag("swarm")
-@Tag("storage")
 @Timeout(600)
 class RecoveryPageTest {
 
@@ -63,6 +61,8 @@ class RecoveryPageTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("storage")
     void aBackupRestoresRecordsAndCommittedOffsets() throws Exception {
         start();
         create("orders", 1);
@@ -88,6 +88,8 @@ class RecoveryPageTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("storage")
     void aMissingLogIsOfflineUntilItsCopyIsRestored() throws Exception {
         start();
         create("orders", 1);
@@ -165,6 +167,8 @@ class RecoveryPageTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("storage")
     void aTopicThatOlderMetadataLacksIsAdopted() throws Exception {
         Path controller = node.data().resolve("controller");
         start();

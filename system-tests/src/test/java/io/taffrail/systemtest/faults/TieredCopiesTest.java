@@ -38,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Copies of a node's disks, and of its metadata, that share the bucket with the original. */
 @Tag("system")
 @Timeout(300)
+@Tag("swarm")
+@Tag("tiering")
 class TieredCopiesTest {
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);
     private static final TopicPartition EMPTY_IN_THE_COPY = new TopicPartition("events", 1);
@@ -125,8 +127,6 @@ class TieredCopiesTest {
     }
 
     @Test
-    @Tag("swarm")
-    @Tag("storage")
     void aCopyOfTheDisksReadsItsOwnRecordsAndDeletesNothingOfTheOriginal() throws Exception {
         start(copy);
         awaitRecovery(copy, EVENTS, values(0, 10));

@@ -43,7 +43,7 @@ class GroupClientsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "SPRING_CLASSIC", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(names = {"JAVA_CLASSIC", "JAVA_CONSUMER", "CONFLUENT_PYTHON"})
     @Execution(ExecutionMode.CONCURRENT)
     void readsInAGroup(GroupClient client) throws Exception {
         try (var scenario = new GroupScenario(client, node.bootstrapServers(), admin)) {
@@ -56,9 +56,11 @@ class GroupClientsTest {
         }
     }
 
-    /** This client uses the same library as two others. */
     @ParameterizedTest
-    @EnumSource(names = "SPRING_CLASSIC")
+    @EnumSource(
+            names = {"JAVA_CLASSIC", "JAVA_CONSUMER", "CONFLUENT_PYTHON"},
+            mode = EnumSource.Mode.EXCLUDE)
+    @Execution(ExecutionMode.CONCURRENT)
     @Tag("swarm")
     @Tag("clients")
     void readsInAGroupToo(GroupClient client) throws Exception {

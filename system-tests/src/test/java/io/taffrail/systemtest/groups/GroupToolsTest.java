@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka 4.4's group tools, unmodified, on topics of two partitions with ten records each. */
 @Tag("system")
+@Tag("swarm")
+@Tag("clients")
 class GroupToolsTest {
 
     private static final String CONSUMER = "org.apache.kafka.tools.consumer.ConsoleConsumer";

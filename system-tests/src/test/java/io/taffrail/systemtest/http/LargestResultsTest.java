@@ -164,6 +164,8 @@ class LargestResultsTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("load")
     void recordsThatGrowInAConversionLeaveTheNodeUp() throws Exception {
         List<Request> requests = new ArrayList<>(writes("/topics/%s/records", JSON, "%s"));
         for (String topic : READ) {
@@ -235,6 +237,8 @@ class LargestResultsTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("load")
     void manyOpenStreamsAndLongSocketMessagesLeaveTheNodeUp() throws Exception {
         URI base = URI.create(node.httpUrl());
         List<Socket> streams = new ArrayList<>();

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
 @Timeout(300)
+@Tag("swarm")
+@Tag("proxies")
 class ReverseProxyTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A node with {@code server.http2.enabled}, and clients that share one connection. */
 @Tag("system")
 @Timeout(300)
+@Tag("swarm")
+@Tag("proxies")
 class Http2Test {
 
     private static final Duration LIMIT = Duration.ofSeconds(75);
@@ -70,8 +72,6 @@ class Http2Test {
         assertThat(run("http2_node.mjs", scenario)).isEqualTo(outcome);
     }
 
-    @Tag("swarm")
-    @Tag("proxies")
     @Test
     void anUploadMayBeQuietForLongerThanTomcatsTimeouts() throws Exception {
         assertThat(run("http2_node.mjs", "quiet"))

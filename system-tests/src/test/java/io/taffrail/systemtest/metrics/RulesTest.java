@@ -25,6 +25,8 @@ class RulesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("monitoring")
     void everyAlertFiresWhenItShouldAndNotBefore() {
         Program tested = inPrometheus("promtool test rules tests/*.yml");
         assertThat(tested.exitCode()).as(tested.output()).isZero();

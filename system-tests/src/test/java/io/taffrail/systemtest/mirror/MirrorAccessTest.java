@@ -42,6 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who has access in the target, while topics are mirrored and after some are promoted. */
 @Tag("system")
+@Tag("swarm")
+@Tag("copies")
 class MirrorAccessTest {
 
     private static final String EVERY_CLIENT = "User:ANONYMOUS";

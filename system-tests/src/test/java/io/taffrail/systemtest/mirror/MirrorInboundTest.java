@@ -28,6 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A protected topic with an inbound endpoint moves to its standby. */
 @Tag("system")
+@Tag("swarm")
+@Tag("copies")
 class MirrorInboundTest {
 
     private static final String ENDPOINT = "/topics/events/inbound/shop";

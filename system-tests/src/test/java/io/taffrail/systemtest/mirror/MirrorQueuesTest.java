@@ -123,6 +123,8 @@ class MirrorQueuesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aQueueThatIsLeftOutContinuesInTheStandby() throws Exception {
         primary.write("jobs", 3);
         work(primaryNode, 2);
@@ -143,6 +145,8 @@ class MirrorQueuesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aMirrorThatLagsBehindAnotherDoesNotMoveAQueueBack() throws Exception {
         try (var producer = primary.producer()) {
             // The rate also delays the reading of queues, so each batch takes only a second.
@@ -177,6 +181,8 @@ class MirrorQueuesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aMirrorWithoutUsersRemovesTheWebhooksThatThePrimaryHasDeleted() throws Exception {
         List.of("deleted", "replaced", "kept").forEach(name -> putWebhook(name, "first"));
         try (var _ = mirror()) {

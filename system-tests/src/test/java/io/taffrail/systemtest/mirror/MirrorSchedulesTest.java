@@ -93,6 +93,8 @@ class MirrorSchedulesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aForcedSwitchKeepsARecordWhoseDeliveryWasNotCopied() throws Exception {
         pause(true);
         schedule(List.of("due"), _ -> "0");
@@ -121,6 +123,8 @@ class MirrorSchedulesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aStandbyKeepsADeletedScheduleUntilItIsDeletedThereToo() throws Exception {
         schedule(List.of("a", "b", "c"), _ -> "1d");
         try (var _ = mirror()) {
@@ -143,6 +147,8 @@ class MirrorSchedulesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aPromotionKeepsThePendingRecordsThatTheSourceNoLongerHas() throws Exception {
         try (var _ = mirror()) {
             soon().until(() -> pending(standbyNode, "jobs") == 1);
@@ -166,6 +172,8 @@ class MirrorSchedulesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aScheduleIsNotCopiedWithoutItsTopic() throws Exception {
         try (var mirror = mirror("--topics", SCHEDULE)) {
             soon().untilAsserted(() ->
@@ -176,6 +184,8 @@ class MirrorSchedulesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aPausedScheduleStaysPaused() throws Exception {
         pause(true);
         schedule(List.of("due"), _ -> "0");
@@ -191,6 +201,8 @@ class MirrorSchedulesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void anInterruptedPromotionResumesTheSource() throws Exception {
         try (var _ = mirror()) {
             standby.awaitCopyOf(primary, SCHEDULE);
@@ -216,6 +228,8 @@ class MirrorSchedulesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aForcedPromotionDoesNotWaitForTheScheduleOfADivergedTopic() throws Exception {
         restartPrimary("primary", "older");
         primary.write("jobs", 3);
@@ -245,6 +259,8 @@ class MirrorSchedulesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void noPatternSubscriptionReceivesPendingRecords() {
         try (var consumer =
                 new KafkaConsumer<>(
@@ -280,6 +296,8 @@ class MirrorSchedulesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aRestoreBringsBackPendingRecordsWithTheirTopic() throws Exception {
         String target = "file://" + directory.resolve("backups");
         pause(true);

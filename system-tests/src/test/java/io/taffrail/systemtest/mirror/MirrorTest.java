@@ -507,6 +507,8 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void withItsSourceAForcedPromotionFinishesEveryHealthyTopic() throws Exception {
         for (String topic : List.of("forced.orders", "forced.scratch")) {
             source.create(topic, 1);
@@ -538,6 +540,8 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aGroupThatCannotBeReadIsNamedAndStopsOnlyItself() throws Exception {
         var denial =
                 new AclBinding(
@@ -590,6 +594,8 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void settingsThatCanNoLongerBeCopiedAreAProblem() throws Exception {
         var denial =
                 new AclBinding(
@@ -627,6 +633,8 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aShareGroupContinuesAtItsStartOffsetAndAStreamsGroupIsInUse() throws Exception {
         var partition = new TopicPartition("jobs", 0);
         var group = new ConfigResource(ConfigResource.Type.GROUP, "workers");
@@ -690,6 +698,8 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void theClientFileIsEnoughToRequestAnOAuthToken() throws Exception {
         var requests = new AtomicInteger();
         var issuer =
@@ -734,6 +744,8 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aGroupFollowsTheSourceUntilItHasMembersInTheTarget() throws Exception {
         var partition = new TopicPartition("moved", 0);
         source.create("moved", 1);
@@ -818,6 +830,8 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("copies")
     void aStandbyOfTaffrailStartsAtAnyOffsetAndDoesNotReuseSchemaIds() throws Exception {
         long startOffset = 7_000_000_000L;
         try (var primaryNode = startNode("primary", false);

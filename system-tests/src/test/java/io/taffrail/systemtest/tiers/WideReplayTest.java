@@ -49,6 +49,8 @@ import tools.jackson.databind.json.JsonMapper;
  * blocks, and causes each block to be downloaded about once.
  */
 @Tag("system")
+@Tag("swarm")
+@Tag("tiering")
 class WideReplayTest {
     private static final int PARTITIONS = 64;
     private static final int RECORDS_PER_PARTITION = 480;

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Real clients, unmodified, with transactions. */
 @Tag("system")
 @Timeout(120)
+@Tag("swarm")
+@Tag("clients")
 class TransactionalClientsTest {
 
     @BeforeAll

@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -145,11 +146,13 @@ class ReadEndpointTest {
     @Test
     void aNextPositionAboveTheHeaderLimitIsRejectedWithTheLimit() throws Exception {
         gateway.cluster().addTopic("widest", 5_000);
-        var page =
-                http.get(
-                        "/topics/widest/records?from=earliest",
-                        "Accept",
-                        "application/cloudevents-batch+json");
+        var request =
+                HttpRequest.newBuilder(gateway.uri("/topics/widest/records?from=earliest"))
+                        .header("Accept", "application/cloudevents-batch+json")
+                        // The first read creates all 5,000 logs.
+                        .timeout(Duration.ofMinutes(2))
+                        .build();
+        var page = HttpProbe.CLIENT.send(request, BodyHandlers.ofString());
         assertThat(page.statusCode()).isEqualTo(400);
         assertThat(page.body()).contains("32KB", "server.tomcat.max-http-response-header-size");
     }

@@ -334,6 +334,8 @@ class DeliveryPolicyTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("simulations")
     void retriesOfInvalidRecordsLeaveHalfOfARateLimitToGoodOnes() {
         forSeeds(random -> {
             var webhook = SimulatedWebhook.steady(random, 30_000, 0, 50);
@@ -382,6 +384,8 @@ class DeliveryPolicyTest {
 
     /** First attempts use the rate limit whether or not their records are valid. */
     @Test
+    @Tag("swarm")
+    @Tag("simulations")
     void behindARateLimitGoodRecordsTakeAtMostTwiceAsLongAsIfAllWereValid() {
         forSeeds(
                 30,
@@ -516,6 +520,8 @@ class DeliveryPolicyTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("simulations")
     void theRetriesOfASeriesOfErrorsDoNotDelayOtherKeys() {
         forSeeds(
                 5,
