@@ -59,6 +59,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("swarm")
+@Tag("copies")
 class BackupTest {
 
     private static final String CLUSTER = "/v3/clusters/local";

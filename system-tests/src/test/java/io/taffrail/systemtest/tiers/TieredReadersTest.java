@@ -64,6 +64,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("swarm")
+@Tag("tiering")
 class TieredReadersTest {
     private static final List<String> TOPICS =
             List.of(
