@@ -276,7 +276,10 @@ final class FaultCluster implements AutoCloseable {
                         throw new IllegalStateException(
                                 node.name() + " exited before it was " + state);
                     }
-                    return isReached.getAsBoolean();
+                    boolean isDone = isReached.getAsBoolean();
+                    CpuShare share = isDone ? CpuShare.EQUAL : CpuShare.FOURFOLD;
+                    node.handle().ifPresent(share::giveTo);
+                    return isDone;
                 });
     }
 
