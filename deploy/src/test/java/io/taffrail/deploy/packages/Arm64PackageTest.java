@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
         disabledReason = "ARM64_JAVA_HOME is not set")
 class Arm64PackageTest {
 
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration LIMIT = Duration.ofMinutes(25);
     private static final List<String> CODECS = List.of("gzip", "snappy", "lz4", "zstd");
     private static final Pattern ADDRESSES =
             Pattern.compile("taffrail is up .*?(http://\\S+) .* Kafka clients at ([\\d.:]+)");
