@@ -7,6 +7,7 @@ import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.liveness.NodeWatch;
+import io.taffrail.controller.liveness.OutageLog;
 import io.taffrail.controller.quorum.EntryFeed;
 import io.taffrail.controller.quorum.MetadataLog;
 import io.taffrail.kernel.config.NodeAccess;
@@ -74,6 +75,7 @@ public final class ControllerNode implements AutoCloseable {
         log.listen(feed);
         log.listen(new AccessUpdater());
         log.listen(watch);
+        log.listen(new OutageLog());
         log.listen(new BalanceWatch(log, loop, config.brokerDefaults()));
         log.listen(new RebalanceWatch(log, loop));
         log.listen(new ClusterBootstrap());

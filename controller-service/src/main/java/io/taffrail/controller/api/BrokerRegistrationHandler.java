@@ -78,6 +78,9 @@ final class BrokerRegistrationHandler implements ApiHandler {
                                                 proposer.image(), command, proposer::isVoter))
                         : Optional.empty();
         if (immediate.isPresent()) {
+            if (immediate.get() instanceof CommandReply.NodeAdmitted) {
+                watch.onFound(request.brokerId());
+            }
             exchange.respond(response(immediate.get()));
             return;
         }

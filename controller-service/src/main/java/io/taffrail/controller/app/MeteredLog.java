@@ -6,12 +6,14 @@ import io.micrometer.core.instrument.Timer;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.quorum.MetadataLog;
+import io.taffrail.controller.quorum.Predecessor;
 import io.taffrail.controller.quorum.QuorumStatus;
 import io.taffrail.controller.quorum.VoterChange;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -72,6 +74,11 @@ final class MeteredLog implements MetadataLog {
     @Override
     public int leaderId() {
         return log.leaderId();
+    }
+
+    @Override
+    public Optional<Predecessor> predecessor() {
+        return log.predecessor();
     }
 
     @Override

@@ -6,14 +6,19 @@ import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
+import io.taffrail.controller.quorum.Predecessor;
+import io.taffrail.kernel.balance.JoinedNode;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +30,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Heartbeats {
 
+    /** The previous leader has at least this fraction of a session to respond to its successor. */
+    private static final int RESPONSE_DIVISOR = 4;
+
+    /** A longer silence means that there was no quorum, and says nothing about one node. */
+    private static final int SILENT_SESSIONS_MAX = 2;
+
     private final long sessionTimeoutMs;
     private final Map<Integer, Session> sessions = new HashMap<>();
+
+    /** The nodes whose session began with the election, and that have sent no heartbeat since. */
+    private final Set<Integer> awaited = new HashSet<>();
 
     /**
      * Until then, a node may have closed its connection because this controller did not respond.
@@ -53,9 +67,11 @@ public final class Heartbeats {
      */
     public void begin(MetadataImage image, long nowMs) {
         sessions.clear();
+        awaited.clear();
         for (NodeImage node : image.nodes()) {
             if (!node.fenced()) {
                 sessions.put(node.id(), new Session(node.epoch(), nowMs, null));
+                awaited.add(node.id());
             }
         }
     }
@@ -77,6 +93,7 @@ public final class Heartbeats {
      * @return whether it is the first heartbeat on this connection
      */
     public boolean onHeartbeat(int nodeId, long epoch, Object connection, long nowMs) {
+        awaited.remove(nodeId);
         Session before = sessions.put(nodeId, new Session(epoch, nowMs, connection));
         return before == null || !connection.equals(before.connection());
     }
@@ -156,6 +173,7 @@ public final class Heartbeats {
 
     /** The commands that fence the nodes whose session has expired. */
     public List<ControllerCommand> expired(MetadataImage image, long nowMs) {
+        awaited.removeIf(id -> image.node(id) == null);
         var commands = new ArrayList<ControllerCommand>();
         for (NodeImage node : image.nodes()) {
             Session session = sessions.get(node.id());
@@ -164,10 +182,67 @@ public final class Heartbeats {
                             && session.epoch() == node.epoch()
                             && nowMs - session.lastHeartbeatMs() < sessionTimeoutMs;
             if (!hasLiveSession) {
+                awaited.remove(node.id());
                 fence(node).ifPresent(commands::add);
             }
         }
         return commands;
+    }
+
+    /**
+     * A node that has found this controller gets one new session, in which to connect for its
+     * heartbeats.
+     */
+    void onFound(int nodeId, long nowMs) {
+        if (awaited.remove(nodeId)) {
+            sessions.computeIfPresent(nodeId, (_, each) -> new Session(each.epoch(), nowMs, null));
+        }
+    }
+
+    /** Whether some node has yet to find this controller. */
+    boolean isAwaitingNodes() {
+        return !awaited.isEmpty();
+    }
+
+    /**
+     * Ends the sessions of the broker and the gateway in the previous leader's process, if that has
+     * exited or has been silent for a session. They would otherwise get a new session from the
+     * election that their own loss has caused.
+     */
+    void onPredecessor(MetadataImage image, Predecessor lost, long nowMs) {
+        NodeImage broker =
+                JoinedNode.brokerAt(image, lost.peer().host(), lost.peer().port())
+                        .map(image::node)
+                        .orElse(null);
+        if (broker == null || lost.silentMs() > SILENT_SESSIONS_MAX * sessionTimeoutMs) {
+            return;
+        }
+        List<Integer> ids =
+                Stream.concat(Stream.of(broker), JoinedNode.sibling(image, broker).stream())
+                        .filter(node -> !node.fenced())
+                        .map(NodeImage::id)
+                        .toList();
+        Session inherited =
+                ids.isEmpty() || !awaited.containsAll(ids) ? null : sessions.get(ids.getFirst());
+        if (inherited == null) {
+            return;
+        }
+        boolean isSilent =
+                lost.silentMs() >= sessionTimeoutMs
+                        && nowMs - inherited.lastHeartbeatMs()
+                                >= sessionTimeoutMs / RESPONSE_DIVISOR;
+        if (lost.hasExited() || isSilent) {
+            ids.forEach(sessions::remove);
+        }
+    }
+
+    /** The time until the next session expires, unless its node sends a heartbeat. */
+    long nextExpiryMs(long nowMs) {
+        return sessions.values().stream()
+                .mapToLong(each -> each.lastHeartbeatMs() + sessionTimeoutMs - nowMs)
+                .filter(leftMs -> leftMs > 0)
+                .min()
+                .orElse(sessionTimeoutMs);
     }
 
     private static Optional<ControllerCommand> fence(@Nullable NodeImage node) {

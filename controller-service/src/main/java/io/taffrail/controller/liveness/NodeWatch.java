@@ -27,6 +27,9 @@ public final class NodeWatch implements MetadataLog.Listener {
 
     private static final long CHECK_MS_MAX = 250;
 
+    /** The interval after an election, while clients may be waiting for a node to be fenced. */
+    private static final long AWAITING_CHECK_MS = 50;
+
     private final MetadataLog log;
     private final Loop loop;
     private final Clock clock;
@@ -82,6 +85,11 @@ public final class NodeWatch implements MetadataLog.Listener {
                 loop::execute);
     }
 
+    /** Reports that a registered process has repeated its registration. */
+    public void onFound(int nodeId) {
+        loop.execute(() -> heartbeats.onFound(nodeId, nowMs()));
+    }
+
     /** Reports that a node's connection has closed. */
     public void closed(int nodeId, Object connection) {
         if (retired) {
@@ -116,21 +124,25 @@ public final class NodeWatch implements MetadataLog.Listener {
             if (isLeader) {
                 heartbeats.begin(log.image(), nowMs());
                 absentGateways.begin();
-                checkLater(term);
+                check(term);
             }
         });
     }
 
-    private void checkLater(int ofTerm) {
-        loop.schedule(
-                checkMs,
-                () -> {
-                    if (ofTerm == term) {
-                        heartbeats.expired(log.image(), checkForPause()).forEach(this::fence);
-                        absentGateways.expired(log.image(), nowMs()).forEach(this::fence);
-                        checkLater(ofTerm);
-                    }
-                });
+    private void check(int ofTerm) {
+        if (ofTerm != term) {
+            return;
+        }
+        long nowMs = checkForPause();
+        MetadataImage image = log.image();
+        if (heartbeats.isAwaitingNodes()) {
+            log.predecessor().ifPresent(lost -> heartbeats.onPredecessor(image, lost, nowMs));
+        }
+        heartbeats.expired(image, nowMs).forEach(this::fence);
+        absentGateways.expired(image, nowMs).forEach(this::fence);
+        long dueMs =
+                heartbeats.isAwaitingNodes() ? AWAITING_CHECK_MS : heartbeats.nextExpiryMs(nowMs);
+        loop.schedule(Math.min(checkMs, dueMs), () -> check(ofTerm));
     }
 
     /** Returns the current time. A missed check means that this process was paused. */

@@ -5,6 +5,7 @@ import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -30,6 +31,13 @@ public interface MetadataLog extends AutoCloseable {
 
     /** The status of the quorum, for operators. Thread-safe. */
     QuorumStatus quorum();
+
+    /**
+     * The previous leader, if this controller leads and has had no response from it. Thread-safe.
+     */
+    default Optional<Predecessor> predecessor() {
+        return Optional.empty();
+    }
 
     /**
      * Forgets a controller that is no longer a voter. Thread-safe.

@@ -67,6 +67,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private final SecretRequirement secretRequirement;
     private final Set<Integer> seenVoters = ConcurrentHashMap.newKeySet();
     private final ClusterCheck clusterCheck;
+    private final LeaderWatch leaderWatch;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicInteger pending = new AtomicInteger();
@@ -113,6 +114,7 @@ public final class RatisMetadataLog implements MetadataLog {
         this.clusterCheck =
                 new ClusterCheck(
                         config, clusterId::id, () -> RatisStatus.isOnlyVoter(server), onBroken);
+        this.leaderWatch = new LeaderWatch(config, clock, () -> server);
         this.secretRequirement = new SecretRequirement(config.directory());
         state.listen(secretRequirement);
         state.listen(clusterId);
@@ -213,7 +215,7 @@ public final class RatisMetadataLog implements MetadataLog {
             var auditing = new VoterAudit(config, raft, transfer, clock);
             audit = auditing;
             auditing.start();
-            silentPeers = new SilentPeers(raft);
+            silentPeers = new SilentPeers(raft, config);
             silentPeers.start();
             hungLeader =
                     new HungLeader(
@@ -253,7 +255,7 @@ public final class RatisMetadataLog implements MetadataLog {
         // A quorum of one loads none of gRPC's classes.
         return config.isAlone()
                 ? parameters
-                : new SenderFilter(config.nodeId(), clusterCheck).addTo(parameters);
+                : new SenderFilter(config.nodeId(), clusterCheck, leaderWatch).addTo(parameters);
     }
 
     /**
@@ -304,6 +306,11 @@ public final class RatisMetadataLog implements MetadataLog {
     @Override
     public int leaderId() {
         return leaderId;
+    }
+
+    @Override
+    public Optional<Predecessor> predecessor() {
+        return leaderWatch.predecessor();
     }
 
     @Override
@@ -527,6 +534,8 @@ public final class RatisMetadataLog implements MetadataLog {
             state.lead(leads);
             if (leads) {
                 CompletableFuture.runAsync(() -> QuorumWarnings.warnOfNonVoters(config, quorum()));
+            } else {
+                leaderWatch.forget();
             }
         }
     }

@@ -2,7 +2,7 @@ package io.taffrail.controller.quorum;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -29,13 +29,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class SenderFilter extends ServerTransportFilter implements ServerInterceptor {
 
-    private static final Attributes.Key<AtomicBoolean> IS_ADMITTED =
-            Attributes.Key.create("isAdmitted");
+    private static final int NONE = -1;
+
+    /** The id of the sender that a connection was admitted for. */
+    private static final Attributes.Key<AtomicInteger> ADMITTED = Attributes.Key.create("admitted");
 
     private final int nodeId;
     private final ClusterCheck check;
+    private final LeaderWatch leader;
 
-    SenderFilter(int nodeId, ClusterCheck check) {
+    SenderFilter(int nodeId, ClusterCheck check, LeaderWatch leader) {
+        this.leader = leader;
         this.nodeId = nodeId;
         this.check = check;
     }
@@ -54,13 +58,24 @@ final class SenderFilter extends ServerTransportFilter implements ServerIntercep
 
     @Override
     public Attributes transportReady(Attributes attributes) {
-        return attributes.toBuilder().set(IS_ADMITTED, new AtomicBoolean()).build();
+        return attributes.toBuilder().set(ADMITTED, new AtomicInteger(NONE)).build();
+    }
+
+    /**
+     * @param attributes null if the handshake has failed
+     */
+    @Override
+    public void transportTerminated(@Nullable Attributes attributes) {
+        AtomicInteger admitted = attributes == null ? null : attributes.get(ADMITTED);
+        if (admitted != null && admitted.get() != NONE) {
+            leader.onClosed(admitted.get());
+        }
     }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        AtomicBoolean isAdmitted = requireNonNull(call.getAttributes().get(IS_ADMITTED));
+        AtomicInteger admitted = requireNonNull(call.getAttributes().get(ADMITTED));
         return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
             private boolean isRejected;
 
@@ -73,8 +88,11 @@ final class SenderFilter extends ServerTransportFilter implements ServerIntercep
                     boolean isLeader = !(message instanceof RequestVoteRequestProto);
                     if (recipient != nodeId) {
                         reject("this is controller %d, not %d".formatted(nodeId, recipient));
-                    } else if (isAdmitted.get() || check.admits(sender, isLeader)) {
-                        isAdmitted.set(true);
+                    } else if (admitted.get() != NONE || check.admits(sender, isLeader)) {
+                        admitted.set(sender);
+                        if (isLeader) {
+                            leader.onMessage(sender);
+                        }
                     } else {
                         reject(
                                 "the sender belongs to another cluster, or cannot be reached at its address in"

@@ -1,7 +1,9 @@
 package io.taffrail.controller.quorum;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,12 +28,15 @@ final class SilentPeers implements AutoCloseable {
     private static final long SILENCE_MS_MAX = 8_000;
 
     private final RaftServer server;
+    private final QuorumConfig config;
     private final ScheduledExecutorService checks;
 
     // Owned by the executor.
     private boolean hadLeader = true;
+    private final Set<Integer> reported = new HashSet<>();
 
-    SilentPeers(RaftServer server) {
+    SilentPeers(RaftServer server, QuorumConfig config) {
+        this.config = config;
         this.server = server;
         this.checks =
                 Executors.newSingleThreadScheduledExecutor(
@@ -52,8 +57,38 @@ final class SilentPeers implements AutoCloseable {
             for (RaftPeerId peer : silent(server.getDivision(RatisNames.GROUP))) {
                 server.getServerRpc().handleException(peer, new IOException("no response"), true);
             }
+            RatisStatus.of(config, server.getDivision(RatisNames.GROUP))
+                    .voters()
+                    .forEach(this::report);
         } catch (IOException | RuntimeException e) {
             LOG.debug("cannot check the connections to other controllers", e);
+        }
+    }
+
+    /** Replaces Ratis' warning for every failed request with one at the start of an outage. */
+    private void report(QuorumStatus.Voter voter) {
+        if (voter.silentMs() > SILENCE_MS_MAX) {
+            if (reported.add(voter.id())) {
+                Thread.startVirtualThread(() -> warn(LeadershipTransfer.peer(voter)));
+            }
+        } else if (reported.remove(voter.id()) && voter.silentMs() != QuorumStatus.UNKNOWN) {
+            LOG.info("controller {} is responding again", voter.id());
+        }
+    }
+
+    private void warn(QuorumConfig.Peer peer) {
+        try (var probe = new PeerProbe(List.of(peer), config.keys())) {
+            LOG.warn(
+                    "controller {} at {}:{} has not accepted the metadata log for {} s: {}",
+                    peer.id(),
+                    peer.host(),
+                    peer.port(),
+                    SILENCE_MS_MAX / 1_000,
+                    probe.probe(peer.id()) instanceof PeerProbe.Unavailable(String why)
+                            ? why
+                            : "see its log");
+        } catch (IOException e) {
+            LOG.debug("the connection to controller {} did not close", peer.id(), e);
         }
     }
 

@@ -34,8 +34,6 @@ import org.jspecify.annotations.Nullable;
 /** Real metadata logs in this process, numbered from 1, each with its own directory and port. */
 final class ThreeControllers implements AutoCloseable {
 
-    private static final int ELECTION_TIMEOUT_MS = 300;
-
     private final Path directory;
     private final long snapshotEntries;
     private final int auditMs;
@@ -43,6 +41,7 @@ final class ThreeControllers implements AutoCloseable {
     private final Map<Integer, RatisMetadataLog> running = new TreeMap<>();
     private final List<Throwable> broken = new CopyOnWriteArrayList<>();
     private @Nullable QuorumKeys keys;
+    private int electionTimeoutMs = 300;
 
     /** The seed of each start, so that two clusters get different ids. */
     private int starts;
@@ -77,7 +76,7 @@ final class ThreeControllers implements AutoCloseable {
                                 id,
                                 peers,
                                 directory(id),
-                                ELECTION_TIMEOUT_MS,
+                                electionTimeoutMs,
                                 snapshotEntries,
                                 auditMs,
                                 keys),
@@ -115,6 +114,16 @@ final class ThreeControllers implements AutoCloseable {
         RatisMetadataLog log = running.remove(id);
         log.resign();
         log.close();
+    }
+
+    /** Stops a controller without a handover. */
+    void kill(int id) throws IOException {
+        running.remove(id).close();
+    }
+
+    /** Sets the election timeout of the controllers that start later. */
+    void electAfter(Duration timeout) {
+        electionTimeoutMs = Math.toIntExact(timeout.toMillis());
     }
 
     /** Simulates a replaced disk. */

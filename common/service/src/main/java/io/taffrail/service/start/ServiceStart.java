@@ -34,13 +34,22 @@ public final class ServiceStart {
     /** These loggers would report the same failure again, at length. */
     private static final Map<String, Object> QUIET =
             Map.of(
-                    "logging.level.org.springframework.boot.SpringApplication", "off",
-                    "logging.level.org.springframework.boot.diagnostics", "off",
-                    "logging.level.org.springframework.boot.web.server.servlet.context", "error",
-                    "logging.level.org.apache.catalina.loader.WebappClassLoaderBase", "off",
-                    "logging.level.com.zaxxer.hikari.pool.HikariPool", "off",
-                    "logging.level.org.apache.ratis.util.LifeCycle", "off",
-                    "logging.level.org.apache.ratis.server.storage.RaftStorageDirectory", "off");
+                    "logging.level.org.springframework.boot.SpringApplication",
+                    "off",
+                    "logging.level.org.springframework.boot.diagnostics",
+                    "off",
+                    "logging.level.org.springframework.boot.web.server.servlet.context",
+                    "error",
+                    "logging.level.org.apache.catalina.loader.WebappClassLoaderBase",
+                    "off",
+                    "logging.level.com.zaxxer.hikari.pool.HikariPool",
+                    "off",
+                    "logging.level.org.apache.ratis.grpc.server.GrpcLogAppender",
+                    "error",
+                    "logging.level.org.apache.ratis.util.LifeCycle",
+                    "off",
+                    "logging.level.org.apache.ratis.server.storage.RaftStorageDirectory",
+                    "off");
 
     /** With a root level of debug, these loggers would print the credentials of each request. */
     private static final Map<String, Object> HIDDEN =
