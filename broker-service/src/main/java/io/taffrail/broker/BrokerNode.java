@@ -44,6 +44,7 @@ import io.taffrail.protocol.access.AuditTrail;
 import io.taffrail.protocol.access.AuditedHandler;
 import io.taffrail.protocol.access.ClientQuotas;
 import io.taffrail.protocol.access.QuotaEnforcer;
+import io.taffrail.protocol.api.IsolationCheck;
 import io.taffrail.protocol.api.TransactionPartitions;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.legacy.LegacyVersions;
@@ -259,6 +260,8 @@ public final class BrokerNode implements AutoCloseable {
                             opened,
                             throttle,
                             link,
+                            new IsolationCheck(client, link, nodeId()),
+                            contacts,
                             this::configs,
                             access,
                             this::compactorActivity,

@@ -1,6 +1,7 @@
 package io.taffrail.broker.api;
 
 import io.taffrail.broker.logdirs.LogDirStore;
+import io.taffrail.broker.partition.LastContacts;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.queue.Queues;
@@ -22,6 +23,8 @@ import io.taffrail.protocol.api.DescribeUserScramCredentialsHandler;
 import io.taffrail.protocol.api.FindCoordinatorHandler;
 import io.taffrail.protocol.api.ForwardingHandler;
 import io.taffrail.protocol.api.IdempotentProducerIdHandler;
+import io.taffrail.protocol.api.IsolationCheck;
+import io.taffrail.protocol.api.IsolationGuard;
 import io.taffrail.protocol.api.ListConfigResourcesHandler;
 import io.taffrail.protocol.api.MetadataHandler;
 import io.taffrail.protocol.api.NoGroupsHandler;
@@ -58,6 +61,8 @@ public final class BrokerHandlers {
             LogDirStore store,
             ReplicationThrottle throttle,
             ControllerLink link,
+            IsolationCheck isolation,
+            LastContacts contacts,
             Function<MetadataImage, EffectiveConfigs> configs,
             Supplier<AccessRules> access,
             Supplier<@Nullable CompactorActivity> compactor,
@@ -97,8 +102,12 @@ public final class BrokerHandlers {
         handlers.add(new ExportMetadataHandler(link, configs));
         handlers.add(new ImportMetadataHandler(link));
         var creation = new TopicCreation(link);
-        handlers.add(new MetadataHandler(link::image, configs, creation));
-        handlers.add(new FindCoordinatorHandler(link::image, creation));
+        var isolated = new IsolatedLeaderships(nodeId, contacts, link);
+        var lookup = new FindCoordinatorHandler(link::image, creation);
+        handlers.add(new MetadataHandler(link::image, configs, creation, isolated::respond));
+        handlers.add(
+                new IsolationGuard(isolation)
+                        .around(lookup, exchange -> isolated.findCoordinator(exchange, lookup)));
         handlers.add(new NoGroupsHandler());
         handlers.add(new NoTransactionsHandler());
         handlers.addAll(AclHandler.all(link, access));

@@ -4,6 +4,7 @@ import io.taffrail.broker.link.LeaderSource;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.PeerRecords;
 import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.protocol.api.Listeners;
@@ -131,7 +132,8 @@ public final class WirePeers implements PeerRecords {
                                         new FetchTopic()
                                                 .setTopicId(WireIds.wire(id.topicId()))
                                                 .setPartitions(List.of(requested))));
-        return client.sendExactly(
+        return client.during(Duty.serves(brokerId))
+                .sendExactly(
                         address(peer),
                         LanePurpose.PEER_READ.lane(),
                         request,

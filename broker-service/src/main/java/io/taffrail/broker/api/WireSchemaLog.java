@@ -8,6 +8,7 @@ import io.taffrail.broker.schema.SchemaLog;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.kernel.disk.ReadableFile;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -108,13 +109,14 @@ public final class WireSchemaLog implements SchemaLog {
     private CompletableFuture<Bounds> boundsAt(
             NodeImage leader, UUID topicId, PartitionImage partition) {
         int epoch = partition.leaderEpoch();
-        return offset(leader, epoch, EARLIEST)
+        return offset(leader, topicId, epoch, EARLIEST)
                 .thenCombine(
-                        offset(leader, epoch, LATEST),
+                        offset(leader, topicId, epoch, LATEST),
                         (start, end) -> new Bounds(topicId, leader.id(), epoch, start, end));
     }
 
-    private CompletableFuture<Long> offset(NodeImage leader, int leaderEpoch, long which) {
+    private CompletableFuture<Long> offset(
+            NodeImage leader, UUID topicId, int leaderEpoch, long which) {
         Endpoint at = leader.endpoint(Listeners.KAFKA);
         if (at == null) {
             return failed("broker " + leader.id() + " has no listener");
@@ -132,7 +134,8 @@ public final class WireSchemaLog implements SchemaLog {
                                         new ListOffsetsTopic()
                                                 .setName(TOPIC)
                                                 .setPartitions(List.of(requested))));
-        return client.send(
+        return client.during(Duty.leads(leader.id(), topicId, 0))
+                .send(
                         new NodeAddress(at.host(), at.port()),
                         LanePurpose.SCHEMA_LOG.lane(),
                         request,

@@ -20,6 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Applies a leader's responses to a follower's log: appends new batches, truncates diverging
@@ -256,13 +257,14 @@ final class FollowerAppends {
         if (log.isDamagedBefore(offset) && !committed.mayDropDamaged()) {
             throw new MustKeepRecords();
         }
-        LOG.info(
-                "truncating {} from offset {} to {}: the leader's epoch {} ends at {}",
-                id,
-                view.endOffset(),
-                offset,
-                leaderEpochEnd.epoch(),
-                leaderEpochEnd.endOffset());
+        LOG.atLevel(offset < view.endOffset() ? Level.INFO : Level.DEBUG)
+                .log(
+                        "truncating {} from offset {} to {}: the leader's epoch {} ends at {}",
+                        id,
+                        view.endOffset(),
+                        offset,
+                        leaderEpochEnd.epoch(),
+                        leaderEpochEnd.endOffset());
         if (log.config().tier() != null && offset < view.logStartOffset()) {
             // Local retention has removed diverging records, but their producer state is left.
             restartAt(log, offset);

@@ -75,7 +75,7 @@ final class IsrNegotiation {
         if (proposal == null) {
             return;
         }
-        LOG.info(
+        LOG.debug(
                 "{} requests an ISR change to {} from {}",
                 id,
                 proposal.members().keySet(),
@@ -99,7 +99,8 @@ final class IsrNegotiation {
                     case IsrProposals.Outcome.Decided decided ->
                             decided.partitionEpoch() == proposal.partitionEpoch();
                     case IsrProposals.Outcome.Rejected rejected -> {
-                        LOG.info("the ISR of {} is unchanged: {}", id, rejected.reason().message());
+                        LOG.debug(
+                                "the ISR of {} is unchanged: {}", id, rejected.reason().message());
                         yield true;
                     }
                 };

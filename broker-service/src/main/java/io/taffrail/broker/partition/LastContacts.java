@@ -100,7 +100,7 @@ public final class LastContacts {
     }
 
     /** Whether a leader with that ISR has probably been replaced. */
-    boolean isLikelyDeposed(int leader, List<Integer> isr) {
+    public boolean isLikelyDeposed(int leader, List<Integer> isr) {
         long now = nowMs;
         return rule.isLikely(
                 now - confirmedMs, leader, isr, id -> now - fetchedMs.getOrDefault(id, 0L));

@@ -163,7 +163,7 @@ final class SimSocketPair implements MemoryConnection.Client {
         }
     }
 
-    private void fail(String why) {
+    void fail(String why) {
         if (isClosed) {
             return;
         }

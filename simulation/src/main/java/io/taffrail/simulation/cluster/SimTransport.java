@@ -142,6 +142,15 @@ public final class SimTransport implements Transport {
     }
 
     @Override
+    public void disconnect(NodeAddress address) {
+        outgoing.forEach((key, open) -> {
+            if (key.address().equals(address)) {
+                loop.execute(() -> open.fail("was disconnected"));
+            }
+        });
+    }
+
+    @Override
     public TimedExecutor eventLoop() {
         return loop;
     }

@@ -39,6 +39,7 @@ class GatewaySimulationTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "a sequence is reused after an unknown outcome, kernel.fault.ErrorCode, mayHaveAppended, NOTHING",
+        "a write that is repeated at the next leader is stored twice, gateway.produce.PartitionLane, isIdempotent, NOTHING",
         "an invalid record fails its whole batch, kernel.fault.ErrorCode, isInvalidBatch, NOTHING",
         "an empty fetch means that there is no record, gateway.clusterclient.ReadCursor, isAtEnd, TRUE",
         "keys are forgotten in a restart, gateway.idempotency.IdempotencyPartition, load, NOTHING",

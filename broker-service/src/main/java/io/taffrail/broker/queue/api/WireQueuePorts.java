@@ -9,6 +9,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -95,18 +96,29 @@ public final class WireQueuePorts {
     }
 
     private <T extends ApiMessage> CompletableFuture<T> send(
-            int brokerId, Lane lane, ApiMessage request, Class<T> type) {
-        NodeImage node = link.image().node(brokerId);
+            Duty duty, Lane lane, ApiMessage request, Class<T> type) {
+        NodeImage node = link.image().node(duty.nodeId());
         Endpoint at = node == null ? null : Listeners.kafkaEndpoint(node);
         return at == null
                 ? CompletableFuture.failedFuture(new IOException("there is no leader"))
-                : client.send(
-                        new NodeAddress(at.host(), at.port()), lane, request, TIMEOUT_MS, type);
+                : client.during(duty)
+                        .send(
+                                new NodeAddress(at.host(), at.port()),
+                                lane,
+                                request,
+                                TIMEOUT_MS,
+                                type);
     }
 
     private CompletableFuture<QueueStateResult> change(int brokerId, QueueStateChange change) {
+        TopicImage states = link.image().topic(QueueStateTopic.NAME);
         return send(
-                        brokerId,
+                        states == null
+                                ? Duty.serves(brokerId)
+                                : Duty.leads(
+                                        brokerId,
+                                        states.id(),
+                                        change.key().statePartition(states.partitions().size())),
                         LanePurpose.QUEUE_STATE.lane(),
                         new QueueStateRequest(change),
                         QueueStateResponse.class)
@@ -132,7 +144,8 @@ public final class WireQueuePorts {
                                                                 MemoryRecords.readableRecords(
                                                                         batch)))));
         return send(
-                        topic.partitions().get(partition).leader(),
+                        Duty.leads(
+                                topic.partitions().get(partition).leader(), topic.id(), partition),
                         LanePurpose.DEAD_LETTER.lane(),
                         request,
                         ProduceResponseData.class)

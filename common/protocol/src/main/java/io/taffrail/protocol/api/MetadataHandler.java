@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -50,6 +51,7 @@ public final class MetadataHandler implements ApiHandler {
     private final Supplier<MetadataImage> images;
     private final Function<MetadataImage, EffectiveConfigs> configs;
     private final TopicCreation creation;
+    private final BiConsumer<Exchange, MetadataResponseData> responder;
     private final LoopbackAdvice advice = new LoopbackAdvice();
     private final AtomicReference<String> loggedCollision = new AtomicReference<>("");
 
@@ -60,6 +62,18 @@ public final class MetadataHandler implements ApiHandler {
             Supplier<MetadataImage> images,
             Function<MetadataImage, EffectiveConfigs> configs,
             TopicCreation creation) {
+        this(images, configs, creation, Exchange::respond);
+    }
+
+    /**
+     * @param responder sends the response, and may correct it first
+     */
+    public MetadataHandler(
+            Supplier<MetadataImage> images,
+            Function<MetadataImage, EffectiveConfigs> configs,
+            TopicCreation creation,
+            BiConsumer<Exchange, MetadataResponseData> responder) {
+        this.responder = responder;
         this.images = images;
         this.configs = configs;
         this.creation = creation;
@@ -83,7 +97,7 @@ public final class MetadataHandler implements ApiHandler {
         Map<String, Errors> denied = denied(missing, image, exchange.access());
         missing.removeAll(denied.keySet());
         if (missing.isEmpty() && schedules.isEmpty()) {
-            exchange.respond(buildResponse(exchange, request, image, denied));
+            responder.accept(exchange, buildResponse(exchange, request, image, denied));
         } else {
             (missing.isEmpty()
                             ? CompletableFuture.<Void>completedFuture(null)
@@ -93,7 +107,8 @@ public final class MetadataHandler implements ApiHandler {
                                     ? CompletableFuture.<Void>completedFuture(null)
                                     : creation.create(schedules))
                     .whenComplete((done, failure) ->
-                            exchange.respond(
+                            responder.accept(
+                                    exchange,
                                     buildResponse(exchange, request, images.get(), denied)));
         }
     }

@@ -2,6 +2,8 @@ package io.taffrail.protocol.api;
 
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -98,7 +100,8 @@ public final class TransactionPartitions {
         NodeImage gateway =
                 coordinatorPartition == null ? null : now.node(coordinatorPartition.coordinator());
         Endpoint endpoint = gateway == null ? null : Listeners.kafkaEndpoint(gateway);
-        if (endpoint == null) {
+        Duty duty = Duty.coordinates(CoordinatedTopics.TRANSACTION_STATE, coordinatorPartition);
+        if (endpoint == null || duty == null) {
             return CompletableFuture.completedFuture(
                     rejected(
                             ErrorCode.COORDINATOR_NOT_AVAILABLE,
@@ -106,7 +109,8 @@ public final class TransactionPartitions {
                                     .formatted(claim.transactionalId())));
         }
         Lane lane = LanePurpose.VERIFICATION.laneOf(claim.transactionalId().hashCode());
-        return client.sendExactly(
+        return client.during(duty)
+                .sendExactly(
                         new NodeAddress(endpoint.host(), endpoint.port()),
                         lane,
                         request(claim),

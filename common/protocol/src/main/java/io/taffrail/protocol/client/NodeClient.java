@@ -1,5 +1,6 @@
 package io.taffrail.protocol.client;
 
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.security.NodeSecurity;
@@ -24,10 +25,21 @@ public final class NodeClient implements AutoCloseable {
 
     private final Transport transport;
     private final long requestTimeoutMs;
+    private final ObsoleteRequests obsolete;
+    private final @Nullable Duty duty;
 
     public NodeClient(ClientConfig config, Transport transport) {
         this.transport = transport;
         this.requestTimeoutMs = config.requestTimeoutMs();
+        this.obsolete = new ObsoleteRequests(transport);
+        this.duty = null;
+    }
+
+    private NodeClient(NodeClient shared, Duty duty) {
+        this.transport = shared.transport;
+        this.requestTimeoutMs = shared.requestTimeoutMs;
+        this.obsolete = shared.obsolete;
+        this.duty = duty;
     }
 
     public NodeClient(ClientConfig config) {
@@ -68,6 +80,24 @@ public final class NodeClient implements AutoCloseable {
         PeerSecurity ofPeers = security.ofPeers();
         PeerSecurity ofControllers = security.ofControllers();
         return address -> isController.test(address) ? ofControllers : ofPeers;
+    }
+
+    /**
+     * Applies new metadata, before any request is routed by it. The connections to a fenced node
+     * are closed.
+     */
+    public void follow(MetadataImage image) {
+        obsolete.follow(image);
+    }
+
+    /** A view whose requests also fail with {@link NodeUnavailable} as soon as the duty ends. */
+    public NodeClient during(Duty reason) {
+        return new NodeClient(this, reason);
+    }
+
+    /** Like {@link #during(Duty)}, for one part of a request that many senders share. */
+    public <T> CompletableFuture<T> during(Duty reason, Supplier<CompletableFuture<T>> part) {
+        return obsolete.during(reason, part);
     }
 
     /** Sends on the general lane, with the configured timeout. */
@@ -134,8 +164,8 @@ public final class NodeClient implements AutoCloseable {
             @Nullable Requester requester,
             long timeoutMs,
             Class<T> responseType) {
-        return transport
-                .send(new NodeRequest(address, lane, request, version, requester, timeoutMs, true))
+        var sent = new NodeRequest(address, lane, request, version, requester, timeoutMs, true);
+        return (duty == null ? transport.send(sent) : during(duty, () -> transport.send(sent)))
                 .thenApply(responseType::cast);
     }
 

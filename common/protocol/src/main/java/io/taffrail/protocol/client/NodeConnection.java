@@ -3,8 +3,10 @@ package io.taffrail.protocol.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -365,11 +367,28 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         closeReason = reason;
         onClose.accept(this);
         if (channel != null) {
+            if (!inFlight.isEmpty() && !reason.equals(SocketTransport.CLOSED)) {
+                discardUnsent(channel);
+            }
             channel.close();
         }
         NodeUnavailable unavailable = unavailable(reason, cause);
         failAll(inFlight, unavailable);
         failAll(beforeVersions, unavailable);
+    }
+
+    /**
+     * The kernel would otherwise deliver abandoned requests when a network partition heals. A late
+     * heartbeat, followed by the close, fences a healthy node.
+     */
+    private static void discardUnsent(Channel channel) {
+        try {
+            if (channel.isActive()) {
+                channel.config().setOption(ChannelOption.SO_LINGER, 0);
+            }
+        } catch (ChannelException reset) {
+            // The peer has already reset the connection.
+        }
     }
 
     private static void failAll(Deque<PendingNodeRequest> all, NodeUnavailable unavailable) {

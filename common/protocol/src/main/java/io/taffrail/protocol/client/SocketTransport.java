@@ -101,7 +101,8 @@ final class SocketTransport implements Transport {
     public void disconnect(NodeAddress address) {
         connections.forEach((key, connection) -> {
             if (key.address().equals(address) && connections.remove(key, connection)) {
-                connection.closeBecause("is being reconnected", null);
+                connection.closeBecause(
+                        "is fenced or not responding, so the outcome is unknown", null);
             }
         });
     }

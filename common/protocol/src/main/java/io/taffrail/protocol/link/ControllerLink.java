@@ -86,7 +86,7 @@ public final class ControllerLink implements AutoCloseable {
         this.config = config;
         this.client = client;
         this.loop = loop;
-        this.followed = new FollowedImage(loop);
+        this.followed = new FollowedImage(loop, client::follow);
         this.duplicate = new DuplicateWait(loop, config.heartbeatMs());
         this.rotation = new ControllerRotation(config.controllers(), client::disconnect);
     }
@@ -407,6 +407,7 @@ public final class ControllerLink implements AutoCloseable {
 
     private void onAdmitted(int attemptId, long epoch, MetadataImage current) {
         duplicate.reset();
+        rotation.onAdmitted();
         nodeEpoch = epoch;
         phase = Phase.REGISTERED;
         notices.reset();

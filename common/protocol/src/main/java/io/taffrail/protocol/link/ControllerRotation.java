@@ -43,6 +43,7 @@ final class ControllerRotation {
     private final Set<NodeAddress> unresponsive = new HashSet<>();
 
     private int turn;
+    private int currentTurn;
     private int failures;
     private volatile NodeAddress current;
 
@@ -61,7 +62,12 @@ final class ControllerRotation {
     void begin() {
         // The list changes when controllers join or leave.
         List<NodeAddress> now = List.copyOf(all);
-        current = now.get(Math.floorMod(turn, now.size()));
+        current =
+                now.get(
+                        Math.floorMod(
+                                Math.max(0, now.indexOf(current)) + turn - currentTurn,
+                                now.size()));
+        currentTurn = turn;
     }
 
     /**
@@ -74,6 +80,11 @@ final class ControllerRotation {
             disconnect.accept(current);
         }
         failures++;
+    }
+
+    /** The current controller is the active one, so no request needs to wait for a silent one. */
+    void onAdmitted() {
+        unresponsive.forEach(disconnect);
     }
 
     void resetBackoff() {

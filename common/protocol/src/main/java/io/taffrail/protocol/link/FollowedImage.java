@@ -26,10 +26,15 @@ final class FollowedImage {
     private static final int STEP_ENTRIES_MAX = 128;
 
     private final Loop loop;
+    private final Consumer<MetadataImage> first;
     private final List<Consumer<MetadataImage>> listeners = new CopyOnWriteArrayList<>();
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
-    FollowedImage(Loop loop) {
+    /**
+     * @param first receives each image before any other thread can read it
+     */
+    FollowedImage(Loop loop, Consumer<MetadataImage> first) {
+        this.first = first;
         this.loop = loop;
     }
 
@@ -106,6 +111,7 @@ final class FollowedImage {
     /** Ignores an older image: two requests may be in flight, and respond in either order. */
     void advanceTo(MetadataImage next) {
         if (next.appliedIndex() > image.appliedIndex()) {
+            first.accept(next);
             image = next;
             for (Consumer<MetadataImage> listener : listeners) {
                 listener.accept(next);

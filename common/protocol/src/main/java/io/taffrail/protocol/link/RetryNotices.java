@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,9 @@ final class RetryNotices {
 
     void onRetry(NodeAddress controller, String why, long retryMs) {
         warnIfLasting(controller, why);
-        if (logged.size() < LOGGED_MAX && logged.add(controller + " " + why)) {
+        // A search passes controllers that are not the active one.
+        boolean isExpected = !logged.isEmpty() && why.endsWith(Errors.NOT_CONTROLLER.name());
+        if (!isExpected && logged.size() < LOGGED_MAX && logged.add(controller + " " + why)) {
             LOG.info("controller {} {}; retrying every {} ms", controller, why, retryMs);
         }
     }

@@ -375,6 +375,12 @@ public final class Exchange {
         finish(response);
     }
 
+    /** Closes the connection in place of a response, for a reason that is already in the log. */
+    public void closeQuietly() {
+        shared.isLast = true;
+        finish(null);
+    }
+
     /** Records that the request was denied in whole or in part. Any thread. */
     public void recordDenial() {
         connection.onDenied(api);

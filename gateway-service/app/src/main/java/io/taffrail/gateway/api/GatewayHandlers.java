@@ -12,6 +12,8 @@ import io.taffrail.protocol.api.DescribeUserScramCredentialsHandler;
 import io.taffrail.protocol.api.FindCoordinatorHandler;
 import io.taffrail.protocol.api.ForwardingHandler;
 import io.taffrail.protocol.api.IdempotentProducerIdHandler;
+import io.taffrail.protocol.api.IsolationCheck;
+import io.taffrail.protocol.api.IsolationGuard;
 import io.taffrail.protocol.api.ListConfigResourcesHandler;
 import io.taffrail.protocol.api.MetadataHandler;
 import io.taffrail.protocol.api.NoGroupsHandler;
@@ -21,9 +23,9 @@ import io.taffrail.protocol.api.ProducerIdAllocator;
 import io.taffrail.protocol.api.TopicCreation;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.server.ApiHandler;
+import io.taffrail.protocol.server.Exchange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -39,7 +41,6 @@ final class GatewayHandlers {
      * @param coordinators handlers that take precedence over the others
      * @param configs this node's effective settings
      * @param access this node's access rules
-     * @param isIsolated whether the gateway is isolated from the cluster; may block
      */
     static List<ApiHandler> all(
             int nodeId,
@@ -47,16 +48,14 @@ final class GatewayHandlers {
             Function<MetadataImage, EffectiveConfigs> configs,
             Supplier<AccessRules> access,
             List<ApiHandler> coordinators,
-            BooleanSupplier isIsolated) {
+            IsolationCheck isolation) {
         var creation = new TopicCreation(link);
         var handlers = new ArrayList<>(coordinators);
-        var guard =
-                new IsolationGuard(
-                        () -> link.ready().isDone() && !link.isServing(),
-                        isIsolated,
-                        Thread::startVirtualThread);
+        var guard = new IsolationGuard(isolation);
         handlers.add(new MetadataHandler(link::image, configs, creation));
-        handlers.add(guard.around(new FindCoordinatorHandler(link::image, creation)));
+        handlers.add(
+                guard.around(
+                        new FindCoordinatorHandler(link::image, creation), Exchange::closeQuietly));
         handlers.add(new DescribeClusterHandler(link::image));
         handlers.add(new DescribeTopicPartitionsHandler(link::image));
         handlers.add(new DescribeConfigsHandler(nodeId, link::image, configs));

@@ -9,6 +9,7 @@ import io.taffrail.protocol.access.AuditTrail;
 import io.taffrail.protocol.access.AuditedHandler;
 import io.taffrail.protocol.access.ClientQuotas;
 import io.taffrail.protocol.access.QuotaEnforcer;
+import io.taffrail.protocol.api.IsolationCheck;
 import io.taffrail.protocol.legacy.LegacyVersions;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.security.NodeSecurity;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,20 +79,19 @@ public final class GatewayListener implements AutoCloseable {
      * Opens the listener once the link has discovered the cluster, which is before the gateway
      * registers.
      *
-     * @param isIsolated whether the gateway is isolated from the cluster; may block
      * @return completes when the endpoints to register are known; fails if the port is in use
      */
-    public CompletableFuture<Void> open(ControllerLink link, BooleanSupplier isIsolated) {
+    public CompletableFuture<Void> open(ControllerLink link, IsolationCheck isolation) {
         if (shared != null) {
             return shared.opened()
                     .thenAccept(at -> endpoints = at)
                     .thenCompose(_ -> link.discover(security));
         }
         CompletableFuture<Void> discovered = link.discover(security);
-        return config.isEnabled() ? discovered.thenRun(() -> listen(link, isIsolated)) : discovered;
+        return config.isEnabled() ? discovered.thenRun(() -> listen(link, isolation)) : discovered;
     }
 
-    private void listen(ControllerLink link, BooleanSupplier isIsolated) {
+    private void listen(ControllerLink link, IsolationCheck isolation) {
         var router = new ApiRouter();
         router.add(List.of(new ApiVersionsHandler(router, config.nodeId(), link::image)));
         Map<String, String> properties = config.brokerProperties();
@@ -103,7 +102,7 @@ public final class GatewayListener implements AutoCloseable {
                         image -> new EffectiveConfigs(image, config.nodeId(), properties),
                         access,
                         coordinators,
-                        isIsolated);
+                        isolation);
         List<ApiHandler> audited = AuditedHandler.around(handlers, AuditTrail.through(link), clock);
         var quotas = new ClientQuotas(() -> link.image().access());
         router.add(

@@ -75,7 +75,7 @@ public final class GatewayLifecycle implements SmartLifecycle {
         ControllerLink connected = cluster.connect(linkConfig(), loop);
         link = connected;
         // The registration contains the listener's address, so the listener opens first.
-        listener.open(connected, this::isIsolated)
+        listener.open(connected, cluster.isolation())
                 .whenComplete((opened, failure) -> {
                     if (failure == null) {
                         connected.register(List.of());
@@ -127,7 +127,7 @@ public final class GatewayLifecycle implements SmartLifecycle {
     }
 
     boolean isIsolated() {
-        return cluster.isIsolated();
+        return cluster.isolation().isIsolated().join();
     }
 
     /** Completes when the gateway is registered and has the cluster metadata. */

@@ -361,11 +361,13 @@ class RecordsConfiguration {
     @Bean
     PeerClient peerClient(
             GatewayConfig config,
+            ClusterMetadata metadata,
             HttpAuthentication authentication,
             WebServerTls tls,
             Environment environment) {
         return new PeerClient(
                 config.nodeId(),
+                metadata,
                 authentication.proofs(),
                 tls.ofClient(),
                 environment.getProperty(SignInConfiguration.TRANSITION, Boolean.class, false));

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * A coordinator partition that this gateway owns: a state machine and the state of its log. It
@@ -422,8 +423,13 @@ final class CoordinatorPartition<Q extends CoordinatorRequest<?>, E> {
     }
 
     private void reloadBecause(Rejection why) {
-        LOG.info("{} cannot be written for epoch {}: {}", partition, leaderEpoch, why.message());
         boolean isFenced = why.reason() == ErrorCode.FENCED_LEADER_EPOCH;
+        LOG.atLevel(isFenced ? Level.DEBUG : Level.INFO)
+                .log(
+                        "{} cannot be written for epoch {}: {}",
+                        partition,
+                        leaderEpoch,
+                        why.message());
         open.rejectAll(
                 new Rejection(
                         isFenced ? ErrorCode.NOT_COORDINATOR : ErrorCode.UNKNOWN_SERVER_ERROR,

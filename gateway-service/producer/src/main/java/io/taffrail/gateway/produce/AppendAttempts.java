@@ -11,7 +11,7 @@ import io.taffrail.kernel.runtime.Backoff;
  */
 final class AppendAttempts {
 
-    private static final Backoff BACKOFF = new Backoff(20, 500);
+    private static final Backoff BACKOFF = new Backoff(20, 200);
 
     /** Enough for another replica to take over. A full disk without one is reported soon. */
     private static final long STORAGE_ERROR_MS_MAX = 3_000;
@@ -55,6 +55,11 @@ final class AppendAttempts {
         // An exceeded quota is reported at once, so that the sender slows down.
         boolean isRetried = reason.isRetriable() && reason != ErrorCode.THROTTLING_QUOTA_EXCEEDED;
         return isRetried ? Next.RETRY : Next.FAIL;
+    }
+
+    /** Records that the log is known not to have the batch. */
+    void onMissing() {
+        isUncertain = false;
     }
 
     /** Returns whether there is time for another attempt. */

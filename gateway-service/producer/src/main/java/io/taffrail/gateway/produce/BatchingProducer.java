@@ -17,8 +17,11 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -33,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 public final class BatchingProducer {
 
     private final PartitionWriter writer;
-    private final ProducerIds producerIds;
+
+    /** The lanes of one partition count their sequences separately, so they cannot share an id. */
+    private final Map<ProduceAcks, ProducerIds> producerIds = new EnumMap<>(ProduceAcks.class);
+
     private final ProducerLimits limits;
     private final ByteBudget budget;
     private final Clock clock;
@@ -71,7 +77,9 @@ public final class BatchingProducer {
         this.storedKeys = storedKeys;
         this.pending = new PendingRecords(topics, admin);
         this.writer = writer;
-        this.producerIds = new ProducerIds(admin::newProducerId);
+        for (ProduceAcks acks : ProduceAcks.values()) {
+            producerIds.put(acks, new ProducerIds(admin::newProducerId));
+        }
         this.limits = limits;
         this.budget = new ByteBudget(limits.bufferBytes());
         this.clock = clock;
@@ -380,7 +388,7 @@ public final class BatchingProducer {
                 key.partition(),
                 key.acks(),
                 writer,
-                producerIds,
+                Objects.requireNonNull(producerIds.get(key.acks())),
                 budget,
                 limits,
                 clock,
@@ -393,7 +401,7 @@ public final class BatchingProducer {
         if (lanes.keySet().removeIf(key -> !topicExists.test(key.partition().topic()))) {
             // A new lane for the same partition starts at sequence 0, which the old producer id has
             // already used.
-            producerIds.forget();
+            producerIds.values().forEach(ProducerIds::forget);
         }
         sticky.keySet().removeIf(topic -> !topicExists.test(topic));
         forms.keepOnly(topicExists);

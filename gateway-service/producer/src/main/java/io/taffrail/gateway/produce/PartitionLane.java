@@ -4,6 +4,7 @@ import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.clusterclient.PartitionWriter;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Batches the records for one partition and acks setting. One request is in flight, and records
  * that arrive meanwhile accumulate in the next batch. Batches therefore grow with the load, and a
- * single record is sent without delay. With acks=all, batches carry a producer id, so that a retry
- * after a lost response is not written twice.
+ * single record is sent without delay. Except with acks=0, batches carry a producer id, so that a
+ * retry after a lost response is not written twice.
  *
  * <p>The lane's lock guards its fields. It is never held during a call to the network or a sink.
  */
@@ -101,7 +102,7 @@ final class PartitionLane {
     private void prepare(
             AccumulatingBatch batch, @Nullable ByteBuffer built, AppendAttempts attempts) {
         ProducerIdentity known = identity;
-        if (acks == ProduceAcks.ALL && known == null) {
+        if (isIdempotent() && known == null) {
             requestIdentity(batch, built, attempts);
             return;
         }
@@ -113,6 +114,10 @@ final class PartitionLane {
             batch.writer.producer(known.id(), known.epoch(), nextSequence);
         }
         send(batch, built == null ? batch.writer.build() : built, attempts);
+    }
+
+    private boolean isIdempotent() {
+        return acks != ProduceAcks.NONE;
     }
 
     private void requestIdentity(
@@ -145,6 +150,10 @@ final class PartitionLane {
 
     private void onRejected(
             AccumulatingBatch batch, ByteBuffer bytes, AppendAttempts attempts, Rejection why) {
+        if (acks != ProduceAcks.ALL && why.reason() == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER) {
+            // A new leader may lack earlier batches with acks=1, and then lacks this one too.
+            attempts.onMissing();
+        }
         switch (attempts.onRejected(why.reason(), clock.stopwatchMs())) {
             case RETRY -> timers.schedule(attempts.backoffMs(), () -> send(batch, bytes, attempts));
             case NEW_PRODUCER -> {

@@ -51,19 +51,22 @@ class PartitionLaneTest {
                 }
             };
 
-    private final PartitionLane lane =
-            new PartitionLane(
-                    new TopicPartition("t", 0),
-                    ProduceAcks.ALL,
-                    (_, batch, _, _) -> CompletableFuture.completedFuture(produce(batch)),
-                    new ProducerIds(() ->
-                            CompletableFuture.completedFuture(
-                                    CallResult.of(new ProducerIdentity(++producers, (short) 0)))),
-                    budget,
-                    new ProducerLimits(1 << 20, 1_000, 5_000),
-                    time,
-                    time.new SteppedLoop(),
-                    Runnable::run);
+    private PartitionLane lane = lane(ProduceAcks.ALL);
+
+    private PartitionLane lane(ProduceAcks acks) {
+        return new PartitionLane(
+                new TopicPartition("t", 0),
+                acks,
+                (_, batch, _, _) -> CompletableFuture.completedFuture(produce(batch)),
+                new ProducerIds(() ->
+                        CompletableFuture.completedFuture(
+                                CallResult.of(new ProducerIdentity(++producers, (short) 0)))),
+                budget,
+                new ProducerLimits(1 << 20, 1_000, 5_000),
+                time,
+                time.new SteppedLoop(),
+                Runnable::run);
+    }
 
     /** A broker that rejects every batch with a value that starts with "bad". */
     private CallResult<Produced> produce(ByteBuffer batch) {
@@ -169,5 +172,19 @@ class PartitionLaneTest {
 
         assertThat(sent).containsExactly("1:0", "1:0", "2:0");
         assertThat(log).containsExactly("a");
+    }
+
+    @Test
+    void
+            aWriteWithOneAcknowledgementIsRepeatedUnderItsSequenceUnlessTheNewLeaderLacksEarlierOnes() {
+        lane = lane(ProduceAcks.LEADER);
+        rejections.add(ErrorCode.NETWORK_EXCEPTION);
+        send("a");
+        rejections.addAll(
+                List.of(ErrorCode.NETWORK_EXCEPTION, ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER));
+        send("b");
+
+        assertThat(sent).containsExactly("1:0", "1:0", "1:1", "1:1", "2:0");
+        assertThat(outcomes.values()).containsExactly("at 0", "at 1");
     }
 }

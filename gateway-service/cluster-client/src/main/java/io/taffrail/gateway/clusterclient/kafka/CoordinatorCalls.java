@@ -4,10 +4,10 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
@@ -115,49 +115,70 @@ final class CoordinatorCalls {
 
     /** The gateway that coordinates the group now, or null. */
     @Nullable NodeImage of(String group) {
-        MetadataImage now = requests.image();
-        TopicImage topic = now.topic(CoordinatedTopics.CONSUMER_OFFSETS);
-        PartitionImage coordinatorPartition =
-                topic == null
-                        ? null
-                        : topic.partition(
-                                CoordinatorPartitioner.partitionOf(
-                                        group, topic.partitions().size()));
-        return coordinatorPartition == null ? null : now.node(coordinatorPartition.coordinator());
+        return gatewayOf(ofGroup(group));
+    }
+
+    @Nullable Duty ofGroup(String group) {
+        return Duty.coordinates(
+                CoordinatedTopics.CONSUMER_OFFSETS,
+                CoordinatorPartitioner.partitionOf(group, requests.image()));
+    }
+
+    @Nullable Duty ofTransaction(String transactionalId) {
+        return Duty.coordinates(
+                CoordinatedTopics.TRANSACTION_STATE,
+                CoordinatorPartitioner.partitionOfTransaction(transactionalId, requests.image()));
+    }
+
+    private @Nullable NodeImage gatewayOf(@Nullable Duty duty) {
+        return duty == null ? null : requests.image().node(duty.nodeId());
     }
 
     <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
             String group, ApiMessage request, Class<R> type, Function<R, CallResult<T>> read) {
         return send(
-                of(group), "group " + group, LanePurpose.COORDINATOR.lane(), request, type, read);
+                ofGroup(group),
+                "group " + group,
+                LanePurpose.COORDINATOR.lane(),
+                request,
+                type,
+                read);
     }
 
     /**
-     * @param gateway null if there is no coordinator
+     * @param duty null if there is no coordinator
      * @param what names the coordinated resource in error messages
      */
     <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
-            @Nullable NodeImage gateway,
+            @Nullable Duty duty,
             String what,
             Lane lane,
             ApiMessage request,
             Class<R> type,
             Function<R, CallResult<T>> read) {
-        return gateway == null
+        NodeImage gateway = gatewayOf(duty);
+        return duty == null || gateway == null
                 ? CompletableFuture.completedFuture(
                         CallResult.failure(
                                 ErrorCode.COORDINATOR_NOT_AVAILABLE,
                                 "no coordinator is available for " + what + " yet: retry"))
-                : send(gateway, lane, request, type, read);
+                : send(gateway, duty, lane, request, type, read);
     }
 
     <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
             NodeImage gateway, ApiMessage request, Class<R> type, Function<R, CallResult<T>> read) {
-        return send(gateway, LanePurpose.COORDINATOR.lane(), request, type, read);
+        return send(
+                gateway,
+                Duty.serves(gateway.id()),
+                LanePurpose.COORDINATOR.lane(),
+                request,
+                type,
+                read);
     }
 
     private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
             NodeImage gateway,
+            Duty duty,
             Lane lane,
             ApiMessage request,
             Class<R> type,
@@ -169,7 +190,8 @@ final class CoordinatorCalls {
                             ErrorCode.COORDINATOR_NOT_AVAILABLE,
                             "gateway " + gateway.id() + " has no Kafka listener"));
         }
-        return requests.send(
+        return requests.during(duty)
+                .send(
                         new NodeAddress(endpoint.host(), endpoint.port()),
                         lane,
                         request,

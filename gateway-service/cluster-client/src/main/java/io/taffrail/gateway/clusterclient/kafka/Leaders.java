@@ -4,6 +4,7 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -30,7 +31,12 @@ final class Leaders {
     }
 
     /** The address, topic id and leader epoch for a request to a partition. */
-    record Leader(NodeAddress address, UUID topicId, int leaderEpoch) {}
+    record Leader(NodeAddress address, UUID topicId, int leaderEpoch, Duty duty) {}
+
+    /** The duty of a request for several partitions that one broker leads. */
+    static Duty duty(Collection<Leader> partitions) {
+        return Duty.any(partitions.stream().map(Leader::duty).toList());
+    }
 
     CallResult<Leader> of(TopicPartition key) {
         MetadataImage now = image.get();
@@ -60,7 +66,8 @@ final class Leaders {
                 new Leader(
                         new NodeAddress(endpoint.host(), endpoint.port()),
                         topic.id(),
-                        partition.leaderEpoch()));
+                        partition.leaderEpoch(),
+                        Duty.leads(partition.leader(), topic.id(), key.partition())));
     }
 
     /** The partition's records in object storage. */

@@ -22,6 +22,7 @@ import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.protocol.api.IsolationCheck;
 import io.taffrail.protocol.api.TopicCreation;
 import io.taffrail.protocol.api.TransactionPartitions;
 import io.taffrail.protocol.client.ClientConfig;
@@ -69,6 +70,7 @@ public final class LinkedCluster implements ClusterMetadata, AuthorizedClients, 
     private final Transactions transactions;
     private final KeyedWrites keyedWrites;
     private final QueueWatches queueWatches;
+    private final LeaderTurns leaderTurns = new LeaderTurns();
     private volatile List<NodeAddress> controllers = List.of();
     private volatile @Nullable ControllerLink link;
 
@@ -143,9 +145,8 @@ public final class LinkedCluster implements ClusterMetadata, AuthorizedClients, 
         return connected;
     }
 
-    /** See {@link IsolationCheck#isIsolated}. */
-    public boolean isIsolated() {
-        return new IsolationCheck(requests, nodeId).isIsolated();
+    public IsolationCheck isolation() {
+        return new IsolationCheck(client, started(), nodeId);
     }
 
     /** See {@link TopicCreation#create(java.util.Collection)}. */
@@ -199,7 +200,7 @@ public final class LinkedCluster implements ClusterMetadata, AuthorizedClients, 
     }
 
     public WorkQueue.Directory queues() {
-        return new WireQueueDirectory(requests, queueWatches);
+        return new WireQueueDirectory(requests, queueWatches, leaderTurns);
     }
 
     public KeyedWrites keyedWrites() {

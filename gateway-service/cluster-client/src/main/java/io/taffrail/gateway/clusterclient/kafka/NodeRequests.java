@@ -1,6 +1,7 @@
 package io.taffrail.gateway.clusterclient.kafka;
 
 import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.access.ApiAuthorizer;
 import io.taffrail.protocol.client.Lane;
@@ -43,6 +44,11 @@ final class NodeRequests {
 
     NodeRequests of(Access other) {
         return new NodeRequests(client, link, image, other);
+    }
+
+    /** See {@link NodeClient#during(Duty)}. */
+    NodeRequests during(Duty duty) {
+        return new NodeRequests(client.during(duty), link, image, user);
     }
 
     boolean isForUser() {

@@ -3,6 +3,7 @@ package io.taffrail.gateway.clusterclient.kafka;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.WireIds;
@@ -23,7 +24,7 @@ import org.apache.kafka.common.message.ShareFetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 
 /** The part of a queue that one broker leads. */
-record QueueAddress(String group, UUID topicId, NodeAddress leader) {
+record QueueAddress(String group, UUID topicId, int leaderId, NodeAddress leader) {
 
     /**
      * Groups the topic's partitions by leader.
@@ -37,7 +38,9 @@ record QueueAddress(String group, UUID topicId, NodeAddress leader) {
         for (PartitionImage each : topic.partitions()) {
             switch (leaders.of(new TopicPartition(topic.name(), each.partition()))) {
                 case CallResult.Success<Leaders.Leader>(var leader) -> {
-                    var address = new QueueAddress(group, topic.id(), leader.address());
+                    var address =
+                            new QueueAddress(
+                                    group, topic.id(), leader.duty().nodeId(), leader.address());
                     found.computeIfAbsent(address, _ -> new ArrayList<>()).add(each.partition());
                 }
                 case CallResult.Failure<?>(Rejection why) -> offline.accept(why);
@@ -64,7 +67,13 @@ record QueueAddress(String group, UUID topicId, NodeAddress leader) {
     CompletableFuture<CallResult<ShareFetchResponseData>> send(
             NodeRequests requests, Lane lane, ShareFetchRequestData request) {
         long timeoutMs = (long) request.maxWaitMs() + WireQueueLeaders.TIMEOUT_MS;
-        return requests.send(leader, lane, request, timeoutMs, ShareFetchResponseData.class)
+        List<Duty> led =
+                request.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(each -> Duty.leads(leaderId, topicId, each.partitionIndex()))
+                        .toList();
+        return requests.during(led.isEmpty() ? Duty.serves(leaderId) : Duty.any(led))
+                .send(leader, lane, request, timeoutMs, ShareFetchResponseData.class)
                 .handle((response, failure) -> {
                     if (response == null) {
                         return CallErrors.unreachable(failure, "the leader");

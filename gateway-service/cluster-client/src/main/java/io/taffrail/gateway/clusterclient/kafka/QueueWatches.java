@@ -26,9 +26,15 @@ final class QueueWatches {
 
     private record QueueId(String group, UUID topicId) {}
 
+    /**
+     * A leader that has taken over partitions needs a new watch, because its current one lacks
+     * them.
+     */
+    private record Watch(QueueAddress address, List<Integer> partitions) {}
+
     private final NodeRequests requests;
     private final Map<QueueId, LinkedHashSet<CompletableFuture<Boolean>>> waiters = new HashMap<>();
-    private final Set<QueueAddress> watched = new HashSet<>();
+    private final Set<Watch> watched = new HashSet<>();
 
     /** The indexes of the lanes in use. Each watch needs its own. */
     private final BitSet lanes = new BitSet();
@@ -64,7 +70,7 @@ final class QueueWatches {
 
     private synchronized void startWatch(
             QueueId queue, QueueAddress address, List<Integer> partitions) {
-        if (waiters.containsKey(queue) && watched.add(address)) {
+        if (waiters.containsKey(queue) && watched.add(new Watch(address, partitions))) {
             int lane = lanes.nextClearBit(0);
             lanes.set(lane);
             Thread.startVirtualThread(() -> watch(queue, address, partitions, lane));
@@ -81,7 +87,7 @@ final class QueueWatches {
         }
         CompletableFuture<Boolean> first;
         synchronized (this) {
-            watched.remove(address);
+            watched.remove(new Watch(address, partitions));
             lanes.clear(lane);
             var waiting = waiters.get(queue);
             first = waiting == null ? null : waiting.getFirst();

@@ -34,7 +34,8 @@ final class WireConditions implements ConditionalWriter {
             case CallResult.Failure<Leader> rejected ->
                     CompletableFuture.completedFuture(CallResult.failure(rejected.rejected()));
             case CallResult.Success<Leader> given ->
-                    client.send(
+                    client.during(given.value().duty())
+                            .send(
                                     given.value().address(),
                                     WirePartitions.produceLane(partition),
                                     request(partition, batch, condition, timeoutMs),

@@ -43,7 +43,7 @@ final class WireDeletions implements RecordDeletion {
         for (Map.Entry<NodeAddress, Map<TopicPartition, Leader>> node : byNode.entrySet()) {
             all =
                     all.thenCombine(
-                            send(node.getKey(), node.getValue().keySet(), firstKept),
+                            send(node.getKey(), node.getValue(), firstKept),
                             (known, more) -> {
                                 known.putAll(more);
                                 return known;
@@ -54,9 +54,11 @@ final class WireDeletions implements RecordDeletion {
 
     private CompletableFuture<Map<TopicPartition, CallResult<Long>>> send(
             NodeAddress node,
-            Collection<TopicPartition> partitions,
+            Map<TopicPartition, Leader> led,
             Map<TopicPartition, Long> firstKept) {
-        return requests.send(
+        Collection<TopicPartition> partitions = led.keySet();
+        return requests.during(Leaders.duty(led.values()))
+                .send(
                         node,
                         LanePurpose.READ.lane(),
                         request(partitions, firstKept),

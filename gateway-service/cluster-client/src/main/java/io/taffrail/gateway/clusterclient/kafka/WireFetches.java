@@ -7,6 +7,7 @@ import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.clusterclient.kafka.LongPolls.Poll;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.client.Lane;
@@ -84,7 +85,10 @@ final class WireFetches {
     private CompletableFuture<CallResult<Fetched>> await(Poll poll, Isolation isolation) {
         return poll.offset() < leaders.tier(poll.leader(), poll.partition()).endOffset()
                 ? fetchUploaded(poll, isolation, clock.nanoTime())
-                : longPoll(poll, isolation);
+                : client.during(poll.leader().duty(), () -> longPoll(poll, isolation))
+                        .exceptionally(failure ->
+                                CallErrors.unreachable(
+                                        failure, "the leader of " + poll.partition()));
     }
 
     private CompletableFuture<CallResult<Fetched>> fetchUploaded(
@@ -106,7 +110,10 @@ final class WireFetches {
         try {
             thread.execute(() ->
                     polls.computeIfAbsent(
-                                    new Broker(poll.leader().address(), isolation),
+                                    new Broker(
+                                            poll.leader().duty().nodeId(),
+                                            poll.leader().address(),
+                                            isolation),
                                     broker -> new LongPolls(new Port(broker), isolation, clock))
                             .add(poll));
         } catch (RejectedExecutionException stopped) {
@@ -139,7 +146,12 @@ final class WireFetches {
                 poll.maxBytes() > SMALL_BYTES_MAX
                         ? LanePurpose.LARGE_READ.lane()
                         : LanePurpose.READ.lane();
-        return send(poll.leader().address(), lane, request, "the leader of " + poll.partition())
+        return send(
+                        poll.leader().duty(),
+                        poll.leader().address(),
+                        lane,
+                        request,
+                        "the leader of " + poll.partition())
                 .thenApply(sent ->
                         sent.flatMap(response -> only(response, poll.partition(), isolation)));
     }
@@ -156,8 +168,9 @@ final class WireFetches {
     }
 
     private CompletableFuture<CallResult<FetchResponseData>> send(
-            NodeAddress broker, Lane lane, FetchRequestData request, String name) {
-        return client.send(
+            Duty duty, NodeAddress broker, Lane lane, FetchRequestData request, String name) {
+        return client.during(duty)
+                .send(
                         broker,
                         lane,
                         request,
@@ -213,7 +226,7 @@ final class WireFetches {
                 isolation == Isolation.COMMITTED ? data.lastStableOffset() : data.highWatermark());
     }
 
-    private record Broker(NodeAddress address, Isolation isolation) {}
+    private record Broker(int id, NodeAddress address, Isolation isolation) {}
 
     private final class Port implements LongPolls.Port {
         private final Broker broker;
@@ -227,7 +240,11 @@ final class WireFetches {
             Lane lane = LanePurpose.LONG_POLL.lane(broker.isolation().code());
             return onThread(
                     WireFetches.this.send(
-                            broker.address(), lane, request, "the broker at " + broker.address()));
+                            Duty.serves(broker.id()),
+                            broker.address(),
+                            lane,
+                            request,
+                            "the broker at " + broker.address()));
         }
 
         @Override

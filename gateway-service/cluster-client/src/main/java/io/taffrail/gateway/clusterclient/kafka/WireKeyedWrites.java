@@ -3,8 +3,12 @@ package io.taffrail.gateway.clusterclient.kafka;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.KeyedWrites;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
@@ -40,7 +44,16 @@ final class WireKeyedWrites implements KeyedWrites {
                                     + gateway
                                     + ", which owns the idempotency key, is unavailable"));
         }
-        return requests.send(
+        String id = IdempotencyTopic.transactionalId(write.partition());
+        var owns =
+                new Duty(
+                        gateway,
+                        image ->
+                                CoordinatorPartitioner.partitionOfTransaction(id, image)
+                                                instanceof PartitionImage state
+                                        && state.coordinator() == gateway);
+        return requests.during(owns)
+                .send(
                         new NodeAddress(endpoint.host(), endpoint.port()),
                         LanePurpose.KEYED_WRITE.laneOf(write.partition()),
                         new KeyedWriteRequest(write),

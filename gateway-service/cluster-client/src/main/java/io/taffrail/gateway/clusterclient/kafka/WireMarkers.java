@@ -4,9 +4,12 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.clusterclient.TransactionMarkers;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.client.LanePurpose;
@@ -50,23 +53,36 @@ public final class WireMarkers implements TransactionMarkers {
     @Override
     public CompletableFuture<CallResult<List<Map<TopicPartition, ErrorCode>>>> write(
             int nodeId, int slot, List<Marker> markers) {
+        var duty =
+                new Duty(
+                        nodeId,
+                        image ->
+                                markers.stream()
+                                        .flatMap(marker -> marker.partitions().stream())
+                                        .anyMatch(partition -> writes(nodeId, partition, image)));
         return NodeRole.of(nodeId) == NodeRole.GATEWAY
                 ? send(
-                        nodeId,
+                        duty,
                         slot,
                         endOffsets(markers),
                         EndOffsetsResponse.class,
                         response -> rejections(markers, response))
                 : send(
-                        nodeId,
+                        duty,
                         slot,
                         writeMarkers(markers),
                         WriteTxnMarkersResponseData.class,
                         response -> rejections(markers, response));
     }
 
+    private static boolean writes(int nodeId, TopicPartition partition, MetadataImage image) {
+        PartitionImage now = image.partition(partition.topic(), partition.partition());
+        return now != null && (now.leader() == nodeId || now.coordinator() == nodeId);
+    }
+
     private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
-            int nodeId, int slot, ApiMessage request, Class<R> type, Function<R, T> read) {
+            Duty duty, int slot, ApiMessage request, Class<R> type, Function<R, T> read) {
+        int nodeId = duty.nodeId();
         NodeImage node = requests.image().node(nodeId);
         Endpoint endpoint = node == null ? null : Listeners.kafkaEndpoint(node);
         if (endpoint == null) {
@@ -74,7 +90,8 @@ public final class WireMarkers implements TransactionMarkers {
                     CallResult.failure(
                             ErrorCode.BROKER_NOT_AVAILABLE, "node " + nodeId + " is unavailable"));
         }
-        return requests.send(
+        return requests.during(duty)
+                .send(
                         new NodeAddress(endpoint.host(), endpoint.port()),
                         LanePurpose.MARKERS.lane(slot),
                         request,

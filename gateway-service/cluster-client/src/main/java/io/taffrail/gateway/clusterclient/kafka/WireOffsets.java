@@ -7,6 +7,7 @@ import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.clusterclient.kafka.Leaders.Leader;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
@@ -48,7 +49,7 @@ final class WireOffsets {
     @FunctionalInterface
     interface Sender {
         CompletableFuture<ListOffsetsResponseData> send(
-                NodeAddress node, ListOffsetsRequestData request);
+                Duty duty, NodeAddress node, ListOffsetsRequestData request);
     }
 
     private enum Kind {
@@ -61,13 +62,14 @@ final class WireOffsets {
 
     WireOffsets(NodeClient client, Leaders leaders, Clock clock) {
         this(
-                (node, request) ->
-                        client.send(
-                                node,
-                                LanePurpose.READ.lane(),
-                                request,
-                                WirePartitions.GRACE_MS,
-                                ListOffsetsResponseData.class),
+                (duty, node, request) ->
+                        client.during(duty)
+                                .send(
+                                        node,
+                                        LanePurpose.READ.lane(),
+                                        request,
+                                        WirePartitions.GRACE_MS,
+                                        ListOffsetsResponseData.class),
                 leaders,
                 new DownloadPauses(client.eventLoop(), clock));
     }
@@ -180,7 +182,7 @@ final class WireOffsets {
             NodeAddress node,
             ListOffsetsRequestData request,
             Map<TopicPartition, Leader> partitions) {
-        return sender.send(node, request)
+        return sender.send(Leaders.duty(partitions.values()), node, request)
                 .handle((response, failure) -> read(response, failure, partitions));
     }
 

@@ -123,7 +123,8 @@ final class WireOpenTransactions {
             case CallResult.Failure<Leader>(var why) ->
                     CompletableFuture.completedFuture(CallResult.failure(why));
             case CallResult.Success<Leader>(Leader leader) ->
-                    requests.send(
+                    requests.during(leader.duty())
+                            .send(
                                     leader.address(),
                                     LanePurpose.READ.lane(),
                                     marker(partition, transaction),

@@ -206,7 +206,8 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
             BiFunction<R, TopicPartition, CallResult<T>> read) {
         return leaders.of(partition)
                 .thenRequest(leader ->
-                        client.send(
+                        client.during(leader.duty())
+                                .send(
                                         leader.address(),
                                         lane,
                                         request.apply(leader),

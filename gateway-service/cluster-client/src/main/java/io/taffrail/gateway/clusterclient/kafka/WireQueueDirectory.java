@@ -17,12 +17,12 @@ import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.Desc
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 
 /** Lists the share groups of all coordinators, and then the topics of each group. */
-record WireQueueDirectory(NodeRequests requests, QueueWatches watches)
+record WireQueueDirectory(NodeRequests requests, QueueWatches watches, LeaderTurns turns)
         implements WorkQueue.Directory {
 
     @Override
     public WorkQueue of(String topic, String group, Access user) {
-        return new WireWorkQueue(requests, watches, topic, group, user);
+        return new WireWorkQueue(requests, watches, turns, topic, group, user);
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -37,7 +38,7 @@ final class WireQueueLeaders implements QueueLeaders {
     static final int TIMEOUT_MS = 15_000;
 
     private static final long RETRY_FOR_MS = 8_000;
-    private static final Backoff BACKOFF = new Backoff(25, 500);
+    private static final Backoff BACKOFF = new Backoff(25, 200);
 
     private final NodeRequests requests;
     private final Leaders leaders;
@@ -98,7 +99,7 @@ final class WireQueueLeaders implements QueueLeaders {
 
     private CompletableFuture<Void> attempt(QueueCommand command, QueueResult[] results) {
         TopicImage topic = requests.image().topic(command.topicId());
-        Map<NodeAddress, List<Integer>> byLeader = new HashMap<>();
+        Map<NodeAddress, Map<Integer, Leader>> byLeader = new HashMap<>();
         for (int i = 0; i < results.length; i++) {
             int at = i;
             if (isTransient(results[at].error())) {
@@ -111,16 +112,18 @@ final class WireQueueLeaders implements QueueLeaders {
                                                 topic.name(), command.items().get(at).partition()));
                 leader.accept(
                         found ->
-                                byLeader.computeIfAbsent(found.address(), _ -> new ArrayList<>())
-                                        .add(at),
+                                byLeader.computeIfAbsent(found.address(), _ -> new TreeMap<>())
+                                        .put(at, found),
                         why -> results[at] = QueueResult.failed(why));
             }
         }
         List<CompletableFuture<?>> running = new ArrayList<>();
-        byLeader.forEach((address, places) -> {
+        byLeader.forEach((address, led) -> {
+            List<Integer> places = List.copyOf(led.keySet());
             List<Item> items = places.stream().map(command.items()::get).toList();
             running.add(
-                    requests.send(
+                    requests.during(Leaders.duty(led.values()))
+                            .send(
                                     address,
                                     lane(command.group(), command.topicId()),
                                     new QueueCommandRequest(command.with(items)),

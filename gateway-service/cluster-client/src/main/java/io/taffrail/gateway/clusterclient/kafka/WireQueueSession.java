@@ -28,6 +28,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -48,6 +49,7 @@ final class WireQueueSession implements QueueSession {
 
     private final NodeRequests requests;
     private final WireWorkQueue queue;
+    private final LeaderTurns turns;
     private final String group;
     private final int limit;
     private final Supplier<CallResult<Done>> createQueue;
@@ -61,11 +63,13 @@ final class WireQueueSession implements QueueSession {
     WireQueueSession(
             NodeRequests requests,
             WireWorkQueue queue,
+            LeaderTurns turns,
             String group,
             int limit,
             Supplier<CallResult<Done>> createQueue) {
         this.requests = requests;
         this.queue = queue;
+        this.turns = turns;
         this.group = group;
         this.limit = limit;
         this.createQueue = createQueue;
@@ -94,23 +98,37 @@ final class WireQueueSession implements QueueSession {
 
     private Received fetchFromAny(FetchOptions options, List<Rejection> errors) {
         var leaders = QueueAddress.all(requests, group, options.topic, errors::add);
-        var order = new ArrayList<>(leaders.entrySet());
+        var order = new ArrayList<>(leaders.keySet());
         Collections.rotate(order, ThreadLocalRandom.current().nextInt());
+        turns.sort(order);
+        leaders.forEach(this::loadTakenOver);
         for (QueueAddress address : List.copyOf(reported.keySet())) {
             if (!leaders.containsKey(address)) {
                 var _ = close(address, Step.RETURN);
-            } else if (isLimited() && !address.equals(order.getFirst().getKey())) {
+            } else if (isLimited() && !address.equals(order.getFirst())) {
                 // Refresh the lock count, so that other leaders can use the freed capacity.
                 refresh(address);
             }
         }
         for (var leader : order) {
-            Received received = fetch(leader.getKey(), leader.getValue(), options, errors);
+            List<Integer> partitions = Objects.requireNonNull(leaders.get(leader));
+            turns.take(leader, partitions.size());
+            Received received = fetch(leader, partitions, options, errors);
             if (!received.parts().isEmpty()) {
                 return received;
             }
         }
         return Received.NOTHING;
+    }
+
+    /**
+     * A queue is loaded by its first request, so the successors of a leader would otherwise load
+     * one after another.
+     */
+    private void loadTakenOver(QueueAddress leader, List<Integer> partitions) {
+        if (turns.hasTakenOver(leader, partitions.size())) {
+            var _ = send(leader, leader.request(partitions, 0, QueueCommand.GROUP_DEFAULT));
+        }
     }
 
     private Received fetch(

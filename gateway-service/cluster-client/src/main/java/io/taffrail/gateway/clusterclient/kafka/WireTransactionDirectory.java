@@ -228,7 +228,7 @@ final class WireTransactionDirectory implements TransactionDirectory {
                         (short) transaction.producerEpoch(),
                         transaction.startMs());
         return coordinators.send(
-                coordinator(id),
+                coordinators.ofTransaction(id),
                 "transactional id " + id,
                 LanePurpose.TRANSACTION.laneOf(id.hashCode()),
                 target.in(

@@ -11,10 +11,6 @@ import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.clusterclient.Transactions;
 import io.taffrail.gateway.clusterclient.kafka.Leaders.Leader;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.TopicCreation;
 import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.wire.MarkersAwaited;
@@ -142,7 +138,8 @@ final class WireTransactions implements Transactions {
             case CallResult.Failure<Leader>(var rejected) ->
                     CompletableFuture.completedFuture(CallResult.failure(rejected));
             case CallResult.Success<Leader>(Leader leader) ->
-                    requests.send(
+                    requests.during(leader.duty())
+                            .send(
                                     leader.address(),
                                     LanePurpose.TRANSACTIONAL_PRODUCE.laneOf(
                                             transactionalId.hashCode()),
@@ -209,7 +206,7 @@ final class WireTransactions implements Transactions {
                         .setProducerEpoch(producer.epoch())
                         .setTopics(new ArrayList<>(topics.values()));
         return coordinators.send(
-                coordinators.of(group),
+                coordinators.ofGroup(group),
                 "group " + group,
                 LanePurpose.TRANSACTION.laneOf(transactionalId.hashCode()),
                 request,
@@ -273,15 +270,8 @@ final class WireTransactions implements Transactions {
             Class<R> type,
             Function<R, CallResult<T>> read) {
         createIfAbsent(STATE);
-        MetadataImage image = requests.image();
-        PartitionImage coordinatorPartition =
-                CoordinatorPartitioner.partitionOfTransaction(transactionalId, image);
-        NodeImage gateway =
-                coordinatorPartition == null
-                        ? null
-                        : image.node(coordinatorPartition.coordinator());
         return coordinators.send(
-                gateway,
+                coordinators.ofTransaction(transactionalId),
                 "transactional id " + transactionalId,
                 LanePurpose.TRANSACTION.laneOf(transactionalId.hashCode()),
                 request,

@@ -60,6 +60,7 @@ final class WireWorkQueue implements WorkQueue {
     private final NodeRequests requests;
     private final QueueLeaders leaders;
     private final QueueWatches watches;
+    private final LeaderTurns turns;
     private final String topicName;
     private final String group;
     private final Access user;
@@ -70,12 +71,14 @@ final class WireWorkQueue implements WorkQueue {
     WireWorkQueue(
             NodeRequests requests,
             QueueWatches watches,
+            LeaderTurns turns,
             String topicName,
             String group,
             Access user) {
         this.requests = requests;
         this.leaders = new WireQueueLeaders(requests);
         this.watches = watches;
+        this.turns = turns;
         this.topicName = topicName;
         this.group = group;
         this.user = user;
@@ -360,7 +363,7 @@ final class WireWorkQueue implements WorkQueue {
 
     @Override
     public QueueSession open(int limit, Supplier<CallResult<Done>> onMissing) {
-        return new WireQueueSession(requests, this, group, limit, onMissing);
+        return new WireQueueSession(requests, this, turns, group, limit, onMissing);
     }
 
     @Override
@@ -469,6 +472,7 @@ final class WireWorkQueue implements WorkQueue {
         return new WireWorkQueue(
                 requests,
                 watches,
+                turns,
                 deadLetterTopic,
                 DeadLetter.redriveGroup(topicName, group),
                 Access.unrestricted(user.caller()));

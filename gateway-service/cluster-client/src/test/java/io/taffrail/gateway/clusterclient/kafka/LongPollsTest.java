@@ -9,6 +9,7 @@ import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.clusterclient.kafka.Leaders.Leader;
 import io.taffrail.gateway.clusterclient.kafka.LongPolls.Poll;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class LongPollsTest implements LongPolls.Port, Clock {
 
     private static final Leader LEADER =
-            new Leader(new NodeAddress("broker", 1), new UUID(1, 2), 0);
+            new Leader(new NodeAddress("broker", 1), new UUID(1, 2), 0, Duty.serves(1));
 
     private final LongPolls polls = new LongPolls(this, Isolation.UNCOMMITTED, this);
     private final List<String> requests = new ArrayList<>();

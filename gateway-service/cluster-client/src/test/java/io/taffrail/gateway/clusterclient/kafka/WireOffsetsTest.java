@@ -82,7 +82,7 @@ class WireOffsetsTest {
 
     private CallResult<Long> lookUp(LongFunction<ListOffsetsPartitionResponse> leader) {
         WireOffsets.Sender sender =
-                (_, request) -> {
+                (_, _, request) -> {
                     long time = request.topics().getFirst().partitions().getFirst().timestamp();
                     var topic =
                             new ListOffsetsTopicResponse()

@@ -131,6 +131,7 @@ final class InboundViews {
         try {
             HttpResponse<byte[]> response =
                     peers.send(
+                            peer,
                             peers.request(call, peer, target, PeerClient.CONNECT).build(),
                             BodyHandlers.ofByteArray());
             if (response.statusCode() != 200) {

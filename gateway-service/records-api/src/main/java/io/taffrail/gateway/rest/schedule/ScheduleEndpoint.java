@@ -22,8 +22,6 @@ import io.taffrail.gateway.schedule.Schedules;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.runtime.Backoff;
@@ -215,13 +213,11 @@ public final class ScheduleEndpoint {
                         image -> Schedules.owner(topic, image) != PartitionImage.NO_COORDINATOR,
                         OWNER_WAIT_MS)
                 .join();
-        MetadataImage image = metadata.image();
-        NodeImage owner = image.node(Schedules.owner(topic, image));
-        if (owner == null || !peers.isPeer(owner) || PeerClient.isForwarded(call)) {
-            return false;
-        }
-        peers.relay(call, owner, FORWARD_TIMEOUT, "it owns the schedule of topic " + topic);
-        return true;
+        return peers.relay(
+                call,
+                image -> Schedules.owner(topic, image),
+                FORWARD_TIMEOUT,
+                "it owns the schedule of topic " + topic);
     }
 
     /** A gateway opens a schedule shortly after its metadata names it as the owner. */

@@ -87,8 +87,9 @@ final class PeerGateways {
             try {
                 response =
                         isPoll
-                                ? poll(request.build())
-                                : client.send(request.build(), BodyHandlers.ofInputStream());
+                                ? poll(gateway, request.build())
+                                : client.send(
+                                        gateway, request.build(), BodyHandlers.ofInputStream());
             } catch (IOException e) {
                 if (isPoll && RequestConnection.isClosed()) {
                     throw e;
@@ -102,7 +103,8 @@ final class PeerGateways {
                     continue;
                 }
                 remember(key, gateway);
-                relay(call, response, content);
+                copyHead(call, response);
+                client.transfer(gateway, content, call.response().getOutputStream());
                 return true;
             } catch (IOException e) {
                 if (call.response().isCommitted()) {
@@ -121,9 +123,10 @@ final class PeerGateways {
     /**
      * Cancels the forwarded poll when the client disconnects, so that the peer consumes no records.
      */
-    private HttpResponse<InputStream> poll(HttpRequest request)
+    private HttpResponse<InputStream> poll(NodeImage gateway, HttpRequest request)
             throws IOException, InterruptedException {
-        var response = new FutureTask<>(() -> client.send(request, BodyHandlers.ofInputStream()));
+        var response =
+                new FutureTask<>(() -> client.send(gateway, request, BodyHandlers.ofInputStream()));
         Thread.ofVirtual().name("forwarded-poll").start(response);
         try {
             while (true) {
@@ -160,8 +163,7 @@ final class PeerGateways {
                         true));
     }
 
-    private static void relay(HttpCall call, HttpResponse<InputStream> result, InputStream content)
-            throws IOException {
+    private static void copyHead(HttpCall call, HttpResponse<InputStream> result) {
         var response = call.response();
         response.setStatus(result.statusCode());
         for (String header : RESPONSE_HEADERS) {
@@ -172,7 +174,6 @@ final class PeerGateways {
         result.headers()
                 .firstValueAsLong("Content-Length")
                 .ifPresent(response::setContentLengthLong);
-        content.transferTo(response.getOutputStream());
     }
 
     /** Whether a reachable gateway hosts the consumer. */
@@ -187,7 +188,9 @@ final class PeerGateways {
             HttpRequest.Builder request =
                     client.request(call, gateway, target, PeerClient.CONNECT).GET();
             try {
-                int status = client.send(request.build(), BodyHandlers.discarding()).statusCode();
+                int status =
+                        client.send(gateway, request.build(), BodyHandlers.discarding())
+                                .statusCode();
                 if (status == 200) {
                     return true;
                 }

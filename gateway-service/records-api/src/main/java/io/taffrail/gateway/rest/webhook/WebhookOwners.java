@@ -48,12 +48,8 @@ final class WebhookOwners {
 
     /** Forwards a request without a body to the webhook's gateway, unless that is this gateway. */
     boolean forward(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
-        NodeImage owner = peerOf(call, id);
-        if (owner == null) {
-            return false;
-        }
-        peers.relay(call, owner, TIMEOUT, "it delivers " + id);
-        return true;
+        return peers.relay(
+                call, image -> WebhookWorkers.owner(id, image), TIMEOUT, "it delivers " + id);
     }
 
     /**
@@ -93,6 +89,7 @@ final class WebhookOwners {
         try {
             response =
                     peers.send(
+                            peer,
                             peers.request(call, peer, target, PeerClient.CONNECT).build(),
                             BodyHandlers.ofByteArray());
         } catch (IOException e) {

@@ -1,4 +1,4 @@
-package io.taffrail.gateway.api;
+package io.taffrail.protocol.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -27,6 +28,7 @@ class IsolationGuardTest {
     private final Queue<Runnable> checks = new ConcurrentLinkedQueue<>();
     private volatile boolean hasLostControllers;
     private volatile boolean isIsolated;
+
     private WireServer server;
 
     @BeforeEach
@@ -43,9 +45,12 @@ class IsolationGuardTest {
                         exchange.respond(new FindCoordinatorResponseData());
                     }
                 };
-        var guard = new IsolationGuard(() -> hasLostControllers, () -> isIsolated, checks::add);
+        var guard =
+                new IsolationGuard(
+                        () -> hasLostControllers,
+                        () -> CompletableFuture.supplyAsync(() -> isIsolated, checks::add));
         var router = new ApiRouter();
-        router.add(List.of(guard.around(lookup)));
+        router.add(List.of(guard.around(lookup, Exchange::closeQuietly)));
         server =
                 WireServer.start(
                         ServerConfig.on("127.0.0.1", 0),

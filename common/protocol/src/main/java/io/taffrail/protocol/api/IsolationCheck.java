@@ -1,39 +1,45 @@
-package io.taffrail.gateway.clusterclient.kafka;
+package io.taffrail.protocol.api;
 
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.link.ControllerLink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes a gateway that has lost the controllers from an outage of the controllers, during
- * which all gateways keep serving.
+ * Distinguishes a node that has lost the controllers from an outage of the controllers, during
+ * which all nodes keep serving.
  */
-record IsolationCheck(NodeRequests requests, int nodeId) {
+public record IsolationCheck(NodeClient client, ControllerLink link, int nodeId) {
 
     private static final int TIMEOUT_MS = 1_500;
 
+    boolean hasLostControllers() {
+        return link.ready().isDone() && !link.isServing();
+    }
+
     /**
-     * Whether no controller responds, and the brokers have dropped this gateway or do not respond
-     * either. Blocks.
+     * Whether no controller responds, and the brokers have dropped this node or do not respond
+     * either.
      */
-    boolean isIsolated() {
-        if (requests.link().isServing()) {
-            return false;
+    public CompletableFuture<Boolean> isIsolated() {
+        if (link.isServing()) {
+            return CompletableFuture.completedFuture(false);
         }
-        NodeImage self = requests.image().node(nodeId);
+        NodeImage self = link.image().node(nodeId);
         Endpoint own = self == null ? null : Listeners.kafkaEndpoint(self);
         List<CompletableFuture<List<Boolean>>> responses = new ArrayList<>();
-        for (NodeImage broker : requests.image().brokers()) {
+        for (NodeImage broker : link.image().brokers()) {
             if (Listeners.kafkaEndpoint(broker) instanceof Endpoint endpoint) {
                 responses.add(
-                        requests.send(
+                        client.send(
                                         new NodeAddress(endpoint.host(), endpoint.port()),
                                         LanePurpose.ISOLATION_CHECK.lane(),
                                         new MetadataRequestData().setTopics(List.of()),
@@ -45,11 +51,18 @@ record IsolationCheck(NodeRequests requests, int nodeId) {
                                                 : List.of()));
             }
         }
-        List<Boolean> listed = responses.stream().flatMap(each -> each.join().stream()).toList();
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ ->
+                        isIsolated(
+                                own,
+                                responses.stream().flatMap(each -> each.join().stream()).toList()));
+    }
+
+    private boolean isIsolated(@Nullable Endpoint own, List<Boolean> listed) {
         // A broker in this process is isolated with it.
-        boolean hasOthers = requests.image().brokers().size() > 1;
+        boolean hasOthers = link.image().brokers().size() > 1;
         long local =
-                requests.image().brokers().stream()
+                link.image().brokers().stream()
                         .filter(each -> own != null && own.equals(Listeners.kafkaEndpoint(each)))
                         .count();
         return listed.contains(false) || listed.size() <= (hasOthers ? local : 0);
