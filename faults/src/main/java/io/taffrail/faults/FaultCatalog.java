@@ -18,6 +18,8 @@ final class FaultCatalog {
             "(kill|restart|hung-disk)-(leader|follower|controller|gateway)|kill-all|restart-each"
                     + "|restart-controllers|elections|power-loss-.*|clock-.*|replace-machine.*|swap-addresses";
 
+    private static final String LOST_NODE = "(kill|pause-15)-(leader|controller)|cut|cut-active";
+
     private FaultCatalog() {}
 
     static List<Fault> all() {
@@ -47,13 +49,14 @@ final class FaultCatalog {
             case "network" -> fault.needsNamespaces();
             case "features" -> fault.name().matches(FEATURES);
             case "life" -> fault.name().matches(LIFE);
+            case "lost-node" -> fault.name().matches(LOST_NODE);
             default -> false;
         };
     }
 
     /** Whether the fault can be part of a {@link Life}, and applies to nodes with all roles. */
     static boolean isOrdinary(Fault fault) {
-        return fault.name().equals("none") || isInSet(fault, "life");
+        return fault.name().equals("none") || isInSet(fault, "life") || isInSet(fault, "lost-node");
     }
 
     /**

@@ -163,7 +163,7 @@ public final class FaultRunner {
                 throw new IllegalArgumentException(
                         "there is no fault "
                                 + name
-                                + ": use all, processes, network, features, life or some of these, each also with"
+                                + ": use all, processes, network, features, life, lost-node or some of these, each also with"
                                 + " +moves at its end: "
                                 + FaultCatalog.all().stream().map(Fault::name).toList());
             }
@@ -187,7 +187,8 @@ public final class FaultRunner {
             return false;
         }
         if ((isLife || layout == Layout.JOINED) && !FaultCatalog.isOrdinary(fault)) {
-            System.err.println(fault.name() + " is skipped: it is not in the set life");
+            System.err.println(
+                    fault.name() + " is skipped: it is not in the set life or lost-node");
             return false;
         }
         return true;

@@ -80,6 +80,15 @@ public class FaultRunTest {
 
     @Test
     @Tag("swarm")
+    @Tag("failover")
+    void joinedNodesKeepTheirGuaranteesWhenOneIsKilledFrozenOrCutOff() {
+        run(
+                1,
+                "--layout joined --workload transactions,keyed,inbound,table,group,queue,webhook,schedule --rate 5 --seconds 1 --mix lost-node");
+    }
+
+    @Test
+    @Tag("swarm")
     @Tag("separate")
     void separateServicesSurviveEveryOrdinaryFaultUnderLoadAndAtRest() {
         live("--layout separate --life 0");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.systemtest.FreePorts;
+import io.taffrail.systemtest.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,10 @@ final class GrowingNode implements AutoCloseable {
 
     String output() throws IOException {
         return Files.exists(log) ? Files.readString(log) : "";
+    }
+
+    void signal(String name) {
+        assertThat(Program.shell("kill -" + name + " " + process.pid()).exitCode()).isZero();
     }
 
     boolean isAlive() {
