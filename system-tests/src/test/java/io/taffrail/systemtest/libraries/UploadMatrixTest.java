@@ -42,6 +42,9 @@ class UploadMatrixTest {
     /** More than the socket buffers hold, of both the lines and their results. */
     private static final int MANY = 200_000;
 
+    /** Plain {@code ./test --swarm} uploads a million. */
+    private static final int MOST = Integer.getInteger("upload.lines", MANY);
+
     private static Path directory;
     private static Deployment defaults;
     private static Deployment http2;
@@ -93,7 +96,7 @@ class UploadMatrixTest {
         "CHROMIUM,NGINX_TLS"
     })
     @Tag("swarm")
-    @Tag("proxies")
+    @Tag("uploads")
     void eachClientUploadsOnOneRoute(Client client, Route route) throws Exception {
         assertStored(defaults, client, route, MANY);
         assertRejected(defaults, client, route);
@@ -118,7 +121,7 @@ class UploadMatrixTest {
     }
 
     @Tag("swarm")
-    @Tag("proxies")
+    @Tag("uploads")
     @Test
     void anUploadMayBeQuietForLongerThanTheDefaultTimeoutsOfProxies() throws Exception {
         assertStoredAfterPause(70);
@@ -180,11 +183,11 @@ class UploadMatrixTest {
     }
 
     @Tag("swarm")
-    @Tag("proxies")
+    @Tag("uploads")
     @ParameterizedTest
     @MethodSource("all")
     void everyClientUploadsOnEveryRoute(Client client, Route route) throws Exception {
-        for (int count : List.of(10, 10_000, 1_000_000)) {
+        for (int count : List.of(10, 10_000, MOST)) {
             assertStored(defaults, client, route, count);
         }
         assertRejected(defaults, client, route);
@@ -192,7 +195,7 @@ class UploadMatrixTest {
 
     /** Python's libraries and Node's fetch do not offer HTTP/2. */
     @Tag("swarm")
-    @Tag("proxies")
+    @Tag("uploads")
     @ParameterizedTest
     @CsvSource({
         "CURL,DIRECT_TLS",
@@ -203,7 +206,7 @@ class UploadMatrixTest {
         "CHROMIUM,DIRECT_TLS"
     })
     void withHttp2Enabled(Client client, Route route) throws Exception {
-        assertStored(http2, client, route, 1_000_000);
+        assertStored(http2, client, route, MOST);
         assertRejected(http2, client, route);
     }
 
