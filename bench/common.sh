@@ -58,6 +58,16 @@ await_port() { # port, pid, log
   fail "nothing listens on port $1 after 60 s: see $3"
 }
 
+# Sets node_options, and adds to KAFKA_EXTRA.
+use_tls() { # the file of the clients' settings
+  local keys=$run_folder/keys.p12
+  "$JAVA_HOME/bin/keytool" -genkeypair -keyalg EC -dname CN=bench -ext san=ip:127.0.0.1 -keystore "$keys" -storepass benchmark 2>/dev/null
+  printf '%s\n' ssl.{key,trust}store.{"location=$keys",type=PKCS12,password=benchmark} >"$run_folder/tls.properties"
+  { echo security.protocol=SSL; grep trust "$run_folder/tls.properties"; } >>"$1"
+  node_options=(--config "$run_folder/tls.properties" --set listener.security.protocol.map=KAFKA:SSL)
+  { echo listener.security.protocol.map=PLAINTEXT:SSL,CONTROLLER:PLAINTEXT; echo inter.broker.listener.name=PLAINTEXT; cat "$run_folder/tls.properties"; } >>"$KAFKA_EXTRA"
+}
+
 taffrail_pid=
 start_taffrail() { # data directory, more options
   http_port=$(free_port 28080)
