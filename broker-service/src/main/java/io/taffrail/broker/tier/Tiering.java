@@ -27,6 +27,7 @@ public final class Tiering {
     final BucketWatch watch;
     final SharedPool uploadMemory;
     final UploadWindow uploadWindow;
+    final UploadBuffers uploadBuffers;
     final RateLimit uploadRate;
 
     /** For sweeps and new replicas, which each hold a listing or an index. */
@@ -52,6 +53,7 @@ public final class Tiering {
         this.watch = new BucketWatch(bucket, check, ports, this::afterRound);
         this.deletedTopics = new DeletedTopics(bucket, watch, ports);
         this.uploadMemory = ports.pools().apply(NodeMemory.Use.UPLOADS);
+        this.uploadBuffers = new UploadBuffers(uploadMemory.bytesMax());
         this.uploadWindow = new UploadWindow(ports.clock());
         this.uploadRate = new RateLimit(ports.uploadBytesPerSecond(), ports.clock(), ports.loop());
         this.uploads = new Permits(UPLOADS_AT_ONCE, ports.loop()::execute);

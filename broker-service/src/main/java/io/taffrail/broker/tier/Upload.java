@@ -149,7 +149,7 @@ public final class Upload {
                     tiering.uploadRate
                             .acquire(capacity)
                             .thenCompose(_ -> tiering.uploadWindow.acquire(capacity))
-                            .thenCompose(_ -> reserveMemory(capacity))
+                            .thenCompose(_ -> reserveMemory(UploadBuffers.sizeFor(capacity)))
                             .thenRunAsync(() -> putObject(first, objectBytes, capacity), worker);
         } catch (IOException | RuntimeException e) {
             read.completeExceptionally(e);
@@ -165,7 +165,7 @@ public final class Upload {
     }
 
     private void release(int bytes) {
-        tiering.uploadMemory.release(bytes);
+        tiering.uploadMemory.release(UploadBuffers.sizeFor(bytes));
         tiering.uploadWindow.release(bytes);
     }
 
@@ -185,7 +185,7 @@ public final class Upload {
 
     private void putObject(Source first, int objectBytes, int capacity) {
         try {
-            ByteBuffer object = ByteBuffer.allocate(capacity);
+            ByteBuffer object = ByteBuffer.wrap(tiering.uploadBuffers.take(capacity), 0, capacity);
             var sources = new ArrayList<Source>();
             var blocks = new ArrayList<Function<ObjectName, Extent>>();
             for (Source next = first;
@@ -201,6 +201,7 @@ public final class Upload {
                             sources,
                             tiering.uploadWindow
                                     .measured(put(name, object.array(), object.position()))
+                                    .thenRun(() -> tiering.uploadBuffers.reuse(object.array()))
                                     .whenComplete((_, _) -> release(capacity))));
         } catch (IOException | RuntimeException e) {
             release(capacity);

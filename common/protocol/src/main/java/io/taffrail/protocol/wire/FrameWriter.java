@@ -2,12 +2,14 @@ package io.taffrail.protocol.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -36,6 +38,11 @@ public final class FrameWriter implements Writable {
      */
     private static final int COPIED_BYTES_MAX = 1024 * 1024;
 
+    /**
+     * Such records get their own buffer, because the frame's would be copied each time it grows.
+     */
+    private static final int OWN_BUFFER_BYTES = 256 * 1024;
+
     /** The heap that a part takes until it is sent: its object, and its entry in Netty's queue. */
     private static final int PART_BYTES = 256;
 
@@ -43,8 +50,8 @@ public final class FrameWriter implements Writable {
     private final List<Region> regions = new ArrayList<>();
     private int copyBytesLeft;
 
-    /** Records that are sent from their file, after that many bytes of the buffer. */
-    private record Region(int index, RegionRecords records) {}
+    /** Records that are a part of their own, after that many bytes of the buffer. */
+    private record Region(int index, Supplier<Object> part) {}
 
     private FrameWriter(ByteBufAllocator allocator, int bufferBytes, boolean mayCopy) {
         this.buffer = allocator.directBuffer(bufferBytes);
@@ -53,10 +60,14 @@ public final class FrameWriter implements Writable {
 
     /** The memory that the parts of a frame hold until they are sent. */
     public static long memoryOf(List<Object> parts) {
-        // All buffers are slices of one.
+        // Slices of one buffer alternate with records.
         ByteBuf first = (ByteBuf) parts.getFirst();
         ByteBuf whole = parts.size() == 1 ? first : first.unwrap();
-        return whole.capacity() + (long) PART_BYTES * parts.size();
+        long bytes = whole.capacity() + (long) PART_BYTES * parts.size();
+        for (int i = 1; i < parts.size(); i += 2) {
+            bytes += parts.get(i) instanceof ByteBuf records ? records.capacity() : 0;
+        }
+        return bytes;
     }
 
     /**
@@ -143,7 +154,12 @@ public final class FrameWriter implements Writable {
         int from = 0;
         for (Region region : regions) {
             parts.add(buffer.slice(from, region.index() - from).retain());
-            parts.add(SharedFileRegion.of(region.records()));
+            try {
+                parts.add(region.part().get());
+            } catch (RuntimeException | Error e) {
+                parts.forEach(ReferenceCountUtil::release);
+                throw e;
+            }
             from = region.index();
         }
         if (from < buffer.writerIndex()) {
@@ -156,13 +172,23 @@ public final class FrameWriter implements Writable {
     public void writeRecords(BaseRecords records) {
         switch (records) {
             case RegionRecords region when isWorthCopying(region) -> copyRegion(region);
-            case RegionRecords region -> regions.add(new Region(buffer.writerIndex(), region));
+            case RegionRecords region ->
+                    regions.add(
+                            new Region(buffer.writerIndex(), () -> SharedFileRegion.of(region)));
+            case MemoryRecords memory when memory.sizeInBytes() >= OWN_BUFFER_BYTES ->
+                    regions.add(new Region(buffer.writerIndex(), () -> copyOf(memory)));
             case JoinedRecords joined -> joined.parts().forEach(this::writeRecords);
             case MemoryRecords memory -> buffer.writeBytes(memory.buffer().duplicate());
             default ->
                     throw new IllegalArgumentException(
                             "records of " + records.getClass() + " cannot be sent");
         }
+    }
+
+    private ByteBuf copyOf(MemoryRecords records) {
+        return buffer.alloc()
+                .directBuffer(records.sizeInBytes())
+                .writeBytes(records.buffer().duplicate());
     }
 
     private boolean isWorthCopying(RegionRecords region) {
