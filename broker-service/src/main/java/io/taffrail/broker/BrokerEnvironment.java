@@ -8,6 +8,7 @@ import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.scheduler.Scheduling;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.TailPool;
 import io.taffrail.broker.tier.Bucket;
@@ -97,6 +98,10 @@ public interface BrokerEnvironment {
 
     default TierLimits tierLimits() {
         return TierLimits.DEFAULT;
+    }
+
+    default Scheduling scheduling() {
+        return Scheduling.ON_CALLER;
     }
 
     Loop newLoop(String name);

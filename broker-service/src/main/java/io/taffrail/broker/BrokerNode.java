@@ -28,6 +28,8 @@ import io.taffrail.broker.schema.RegistryReader;
 import io.taffrail.broker.schema.SchemaChecks;
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.storage.directory.DiskObserver;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
+import io.taffrail.broker.storage.scheduler.DiskScheduler;
 import io.taffrail.broker.tier.TierPorts;
 import io.taffrail.broker.tier.Tiering;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -60,7 +62,9 @@ import io.taffrail.protocol.wire.ChangeTiersRequest;
 import io.taffrail.protocol.wire.ChangeTiersResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -340,7 +344,7 @@ public final class BrokerNode implements AutoCloseable {
                 incarnationId,
                 clock,
                 loops.link(),
-                environment.newWorker("uploads"),
+                DiskActivity.UPLOAD.on(environment.newWorker("uploads")),
                 () -> environment.newId().getLeastSignificantBits(),
                 environment::pool,
                 environment.tierLimits(),
@@ -479,6 +483,12 @@ public final class BrokerNode implements AutoCloseable {
     public List<LogStore.DirectoryUse> disks() {
         LogDirStore logs = store;
         return logs == null ? List.of() : logs.disks();
+    }
+
+    /** See {@link LogDirStore#diskUses}. */
+    public Map<Path, List<DiskScheduler.Use>> diskUses() {
+        LogDirStore logs = store;
+        return logs == null ? Map.of() : logs.diskUses();
     }
 
     /** Whether this directory, one of {@link #disks}, rejects producers for lack of space. */

@@ -10,6 +10,8 @@ import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.directory.ThreadedCommit;
 import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
+import io.taffrail.broker.storage.scheduler.Scheduling;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.TailPool;
 import io.taffrail.broker.storage.volume.VolumeLimits;
@@ -59,6 +61,7 @@ public record MachineEnvironment(
 
     private static final Logger LOG = LoggerFactory.getLogger(MachineEnvironment.class);
     private static final int MAILBOX_LIMIT = 100_000;
+    private static final int READERS_MAX = 16;
     private static final long ERASE_MS = 30_000;
     private static final long IDLE_THREAD_MS = 2_000;
 
@@ -132,6 +135,24 @@ public record MachineEnvironment(
                 TimeUnit.MILLISECONDS,
                 new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().daemon().name(name).factory());
+    }
+
+    @Override
+    public Scheduling scheduling() {
+        return new Scheduling(clock(), Scheduling.STEP_BYTES, MachineEnvironment::newReaders);
+    }
+
+    private static Executor newReaders(DiskActivity activity) {
+        var threads =
+                new ThreadPoolExecutor(
+                        READERS_MAX,
+                        READERS_MAX,
+                        IDLE_THREAD_MS,
+                        TimeUnit.MILLISECONDS,
+                        new LinkedBlockingQueue<>(),
+                        Thread.ofPlatform().daemon().name("disk-" + activity.label()).factory());
+        threads.allowCoreThreadTimeOut(true);
+        return threads;
     }
 
     @Override

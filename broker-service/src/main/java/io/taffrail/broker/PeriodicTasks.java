@@ -33,9 +33,6 @@ final class PeriodicTasks {
 
     private static final long SPACE_CHECK_MS = 500;
 
-    /** Leaves the disk to commits, and the loop to its other tasks. */
-    private static final long ERASE_STEP_MS = 5;
-
     private final Loop loop;
     private final Loop checkpointLoop;
     private final ControllerLink link;
@@ -132,7 +129,7 @@ final class PeriodicTasks {
     }
 
     private void erase() {
-        checkpointLoop.schedule(logs.eraseDeleted() ? ERASE_STEP_MS : eraseMs, this::erase);
+        checkpointLoop.schedule(logs.eraseDeleted() ? 0 : eraseMs, this::erase);
     }
 
     /** A slow start looks like a pause, and is confirmed like one, but needs no warning. */

@@ -54,7 +54,8 @@ final class Recovery {
                         storage.reserveBytes(),
                         storage.openFiles(),
                         work.deletions(),
-                        environment.newTailPool());
+                        environment.newTailPool(),
+                        environment.scheduling());
         LogDirs dirs =
                 LogDirs.open(
                         disk,

@@ -95,6 +95,7 @@ public final class BrokerHandlers {
         handlers.add(new StrayLogsHandler(store, partitions));
         handlers.add(new DescribeProducersHandler(partitions));
         handlers.add(new BrokerCountersHandler(partitions, store::directories, clock));
+        handlers.add(new DiskActivitiesHandler(store, clock));
         handlers.add(new BrokerStatsHandler(partitions, requests));
         handlers.add(new BrokerCompactionHandler(partitions, Partition::compaction, compactor));
         handlers.add(new BrokerTieringHandler(partitions, tiering, clock));

@@ -65,7 +65,10 @@ final class FetchOperation {
     private final AtomicBoolean isWoken = new AtomicBoolean();
     private final Runnable wake = this::wake;
 
+    private final AtomicBoolean isLoaded = new AtomicBoolean();
+    private final FetchLoads loads;
     private Loop.@Nullable Timer timeout;
+    private boolean isDue;
     private boolean hasResponded;
 
     FetchOperation(
@@ -84,7 +87,12 @@ final class FetchOperation {
                 lookup.session() == null ? temporarySession(requested, clock) : lookup.session();
         this.incremental = lookup.incremental();
         this.partitions = partitions;
-        this.partitionRead = new PartitionRead(partitions, replicas);
+        this.loads =
+                new FetchLoads(
+                        isSessionCached,
+                        Math.clamp(request.maxBytes(), 0, RESPONSE_BYTES_MAX),
+                        () -> wake(isLoaded, this::onLoaded));
+        this.partitionRead = new PartitionRead(partitions, replicas, loads);
         this.reader = Reader.of(request, exchange.version(), exchange.isFromNode());
         this.throttle = throttle;
         this.clock = clock;
@@ -108,13 +116,33 @@ final class FetchOperation {
             outcome = read(session.toCheck());
             isEmpty = session.positions().isEmpty();
         }
-        if (outcome.mustRespond || isEmpty || remainingMs() <= 0) {
-            respond(outcome);
+        isDue = isEmpty || remainingMs() <= 0;
+        if (respondIfReady(outcome)) {
             return;
         }
         timeout = schedule(this::onTimeout, remainingMs());
-        exchange.onInterrupt(this::onTimeout);
+        if (!isDue) {
+            exchange.onInterrupt(exchange.isFromNode() ? this::onInterrupted : this::onTimeout);
+        }
         retryAfterThrottle(outcome);
+    }
+
+    /**
+     * A fetch without records outwaits its deadline for the disk, or it would look like the end of
+     * the log.
+     */
+    private boolean respondIfReady(Outcome outcome) {
+        boolean isReady = outcome.mustRespond || isDue;
+        if (isReady && (outcome.bytes > 0 || !loads.isWaiting())) {
+            respond(outcome);
+        }
+        return hasResponded;
+    }
+
+    private Outcome readAll() {
+        synchronized (session) {
+            return read(session.toCheck());
+        }
     }
 
     /**
@@ -134,13 +162,8 @@ final class FetchOperation {
         if (hasResponded) {
             return;
         }
-        Outcome outcome;
-        synchronized (session) {
-            outcome = read(session.toCheck());
-        }
-        if (outcome.mustRespond) {
-            respond(outcome);
-        } else {
+        Outcome outcome = readAll();
+        if (!respondIfReady(outcome)) {
             retryAfterThrottle(outcome);
         }
     }
@@ -157,6 +180,7 @@ final class FetchOperation {
     /** Call with the session's lock held. */
     private Outcome read(List<Position> positions) {
         var outcome = new Outcome();
+        loads.beginPass();
         Access access = exchange.access();
         // Check on every read: another connection of the client may have used the quota in the
         // meantime.
@@ -339,9 +363,13 @@ final class FetchOperation {
 
     /** Called when a partition has grown or changed its role. Thread-safe. */
     private void wake() {
-        if (isWoken.compareAndSet(false, true)) {
+        wake(isWoken, this::onWoken);
+    }
+
+    private void wake(AtomicBoolean isQueued, Runnable work) {
+        if (isQueued.compareAndSet(false, true)) {
             try {
-                exchange.executor().execute(() -> exchange.attempt(this::onWoken));
+                exchange.executor().execute(() -> exchange.attempt(work));
             } catch (RejectedExecutionException closed) {
                 // The listener closes before the partitions do, so no client is waiting. On the
                 // partition's loop, this exception would count as a bug and shut the process down
@@ -369,24 +397,34 @@ final class FetchOperation {
             // Together with the other partitions, there may be enough data.
             outcome = read(session.toCheck());
         }
-        if (outcome.mustRespond) {
-            respond(outcome);
+        respondIfReady(outcome);
+    }
+
+    private void onLoaded() {
+        isLoaded.set(false);
+        if (!hasResponded) {
+            respondIfReady(readAll());
         }
     }
 
     private void onTimeout() {
+        isDue = true;
         if (!hasResponded) {
-            Outcome outcome;
-            synchronized (session) {
-                outcome = read(session.toCheck());
-            }
-            respond(outcome);
+            respondIfReady(readAll());
+        }
+    }
+
+    /** A gateway fetches a partition again if it gets no records before the end. */
+    private void onInterrupted() {
+        if (!hasResponded) {
+            respond(readAll());
         }
     }
 
     private void respond(Outcome outcome) {
         hasResponded = true;
         session.cancelWake(wake);
+        loads.close();
         if (timeout != null) {
             timeout.cancel();
         }

@@ -5,6 +5,7 @@ import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.read.TimestampOffset;
+import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.broker.tier.TieredLog;
@@ -225,7 +226,7 @@ final class ListOffsetsHandler implements ApiHandler {
                 return Errors.UNSUPPORTED_VERSION;
             }
             return Errors.NONE;
-        } catch (NotLoadedException | RemoteStorageException e) {
+        } catch (ColdReadException | NotLoadedException | RemoteStorageException e) {
             throw e;
         } catch (IOException e) {
             LOG.error("cannot look up {} in {}", requested.timestamp(), partition.id(), e);

@@ -3,6 +3,7 @@ package io.taffrail.broker.api;
 import static io.taffrail.broker.api.ReadReplicas.HERE;
 
 import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.ReplicaRead;
@@ -16,6 +17,10 @@ import io.taffrail.broker.storage.read.ReadResult;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.ReadResult.OutOfRange;
 import io.taffrail.broker.storage.read.ReadableLog;
+import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.ColdReads;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
+import io.taffrail.broker.storage.scheduler.DiskWork;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.broker.tier.NotCachedException;
 import io.taffrail.broker.tier.RemoteStorageException;
@@ -51,12 +56,25 @@ final class PartitionRead {
 
     private final Partitions partitions;
     private final ReadReplicas replicas;
+    private final FetchLoads loads;
+
     private long availableBytes;
     private boolean isStoreUnavailable;
     private boolean isPending;
     private boolean hasReachedLog;
 
-    PartitionRead(Partitions partitions, ReadReplicas replicas) {
+    /**
+     * @param marker see {@link ClosingMarker}
+     */
+    private record Found(
+            ReadResult result,
+            @Nullable List<AbortedTransaction> aborted,
+            @Nullable ByteBuffer marker) {}
+
+    private record Load(PartitionId partition, long offset, int bytes, boolean isReadCommitted) {}
+
+    PartitionRead(Partitions partitions, ReadReplicas replicas, FetchLoads loads) {
+        this.loads = loads;
         this.partitions = partitions;
         this.replicas = replicas;
     }
@@ -119,7 +137,7 @@ final class PartitionRead {
         return hasReachedLog;
     }
 
-    /** Whether the last read had no records only because they have not been downloaded. */
+    /** Whether the last read had no records only because they are not in memory yet. */
     boolean isPending() {
         return isPending;
     }
@@ -220,24 +238,42 @@ final class PartitionRead {
         long from = requested.fetchOffset();
         hasReachedLog = true;
         try {
-            // Replicas also receive the empty batches of a compacted log.
-            ReadResult found =
-                    reader.isReplica()
-                            ? log.read(from, maxBytes, maxOffset, minOneBatch)
-                            : log.readRecords(from, maxBytes, maxOffset, minOneBatch);
-            if (reader.isReadCommitted() && found instanceof LogSlice records) {
-                data.setAbortedTransactions(aborted(log.abortedIn(records, maxOffset)));
+            DiskActivity activity =
+                    !reader.isReplica()
+                            ? view.log().activityAt(from)
+                            : from < view.highWatermark()
+                                    ? DiskActivity.CATCH_UP
+                                    : DiskActivity.TAIL_READ;
+            int loadBytes = loads.bytesFor(requested.partitionMaxBytes());
+            ColdReads disk = view.log().coldReads();
+            DiskWork<Found> read =
+                    () -> find(log, view, reader, from, maxBytes, maxOffset, minOneBatch);
+            // Without room in the response, a load would bypass quotas and throttles.
+            Found found =
+                    maxBytes == 0 && !minOneBatch
+                            ? disk.ifCached(read)
+                            : loads.attempt(
+                                    disk,
+                                    new Load(
+                                            partition.id(),
+                                            from,
+                                            loadBytes,
+                                            reader.isReadCommitted()),
+                                    loadBytes,
+                                    activity,
+                                    read,
+                                    () ->
+                                            find(
+                                                    log, view, reader, from, loadBytes, maxOffset,
+                                                    true));
+            if (found.aborted != null) {
+                data.setAbortedTransactions(aborted(found.aborted));
             }
-            availableBytes = found instanceof LogSlice slice ? slice.availableBytes() : 0;
-            boolean mayEndEmpty = view.remote() != null || view.log().compacted().cleanOffset() > 0;
-            ByteBuffer marker =
-                    reader.needsClosingMarker() && mayEndEmpty && found instanceof LogSlice slice
-                            ? ClosingMarker.of(log, slice, maxOffset)
-                            : null;
-            if (marker != null && found instanceof LogSlice slice && slice.file() != null) {
-                log.onReached(slice.file(), slice.position() + slice.sizeInBytes());
-            }
-            return with(data, found, marker);
+            availableBytes = found.result instanceof LogSlice slice ? slice.availableBytes() : 0;
+            return with(data, found.result, found.marker);
+        } catch (ColdReadException e) {
+            isPending = true;
+            return data;
         } catch (NotCachedException e) {
             // Without the message, a gateway would take the offsets up to the end for empty.
             isPending = true;
@@ -254,6 +290,37 @@ final class PartitionRead {
             LOG.error("cannot read {} from {}", partition.id(), requested.fetchOffset(), e);
             return data.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
         }
+    }
+
+    /** Thread-safe. */
+    private static Found find(
+            ReadableLog log,
+            PartitionView view,
+            Reader reader,
+            long from,
+            int maxBytes,
+            long maxOffset,
+            boolean minOneBatch)
+            throws IOException {
+        // Replicas also receive the empty batches of a compacted log.
+        ReadResult result =
+                reader.isReplica()
+                        ? log.read(from, maxBytes, maxOffset, minOneBatch)
+                        : log.readRecords(from, maxBytes, maxOffset, minOneBatch);
+        if (!(result instanceof LogSlice slice)) {
+            return new Found(result, null, null);
+        }
+        List<AbortedTransaction> aborted =
+                reader.isReadCommitted() ? log.abortedIn(slice, maxOffset) : null;
+        boolean mayEndEmpty = view.remote() != null || view.log().compacted().cleanOffset() > 0;
+        ByteBuffer marker =
+                reader.needsClosingMarker() && mayEndEmpty
+                        ? ClosingMarker.of(log, slice, maxOffset)
+                        : null;
+        if (marker != null && slice.file() != null) {
+            log.onReached(slice.file(), slice.position() + slice.sizeInBytes());
+        }
+        return new Found(slice, aborted, marker);
     }
 
     private static List<FetchResponseData.AbortedTransaction> aborted(

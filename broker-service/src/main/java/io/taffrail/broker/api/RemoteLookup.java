@@ -2,13 +2,16 @@ package io.taffrail.broker.api;
 
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
+import io.taffrail.broker.storage.scheduler.DiskWork;
 import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.broker.tier.RemoteStorageException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Repeats a lookup in a partition until the objects that it needs have been downloaded. */
+/** Repeats a lookup in a partition until what it needs has been downloaded, or read from disk. */
 final class RemoteLookup<T> {
     /** The default of Kafka's {@code remote.list.offsets.request.timeout.ms}. */
     private static final long WAIT_MS = 30_000;
@@ -19,6 +22,7 @@ final class RemoteLookup<T> {
 
     private final Partition partition;
     private final long waitMs;
+    private final Object key = new Object();
     private final Lookup<T> lookup;
     private final CompletableFuture<T> done = new CompletableFuture<>();
 
@@ -67,7 +71,13 @@ final class RemoteLookup<T> {
 
     private void attempt(PartitionView view, boolean isFirst) {
         try {
-            done.complete(lookup.in(view));
+            DiskWork<T> read = () -> lookup.in(view);
+            done.complete(
+                    view.log()
+                            .coldReads()
+                            .attempt(key, DiskActivity.READ, read, read, () -> attempt(isFirst)));
+        } catch (ColdReadException e) {
+            // The worker repeats the attempt.
         } catch (NotLoadedException e) {
             if (isFirst) {
                 var timeout =

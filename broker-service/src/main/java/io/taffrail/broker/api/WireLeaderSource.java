@@ -8,6 +8,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -32,6 +33,9 @@ public final class WireLeaderSource implements LeaderSource {
     private static final int RESPONSE_BYTES_MAX = 10 * 1024 * 1024;
     private static final int PARTITION_BYTES_MAX = 1024 * 1024;
 
+    /** The loop appends a response at once, and its other partitions wait meanwhile. */
+    private static final int CATCH_UP_BYTES_MAX = 2 * PARTITION_BYTES_MAX;
+
     /** Short, because a partition newly assigned to this leader must wait for the current fetch. */
     private static final int WAIT_MS = 100;
 
@@ -47,6 +51,7 @@ public final class WireLeaderSource implements LeaderSource {
     private final LongSupplier localNodeEpoch;
     private final FollowerSession session = new FollowerSession();
     private long sessionNodeEpoch = -1;
+    private boolean isUrgent;
 
     /**
      * @param lane the connection to the leader, reserved for this source because a request that
@@ -81,7 +86,9 @@ public final class WireLeaderSource implements LeaderSource {
                 Math.clamp(
                         memory.freeBytes() / FREE_MEMORY_DIVISOR,
                         PARTITION_BYTES_MAX,
-                        RESPONSE_BYTES_MAX);
+                        lane.purpose() == LanePurpose.CATCH_UP && !isUrgent
+                                ? CATCH_UP_BYTES_MAX
+                                : RESPONSE_BYTES_MAX);
         FetchRequestData request = request(round).setMaxBytes(bytesMax);
         memory.add(bytesMax);
         return client.sendExactly(
@@ -94,6 +101,11 @@ public final class WireLeaderSource implements LeaderSource {
                     }
                     return read(response);
                 });
+    }
+
+    @Override
+    public void setUrgent(boolean isLosing) {
+        isUrgent = isLosing;
     }
 
     private FetchRequestData request(Round round) {

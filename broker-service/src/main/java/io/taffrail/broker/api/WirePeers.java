@@ -70,11 +70,11 @@ public final class WirePeers implements PeerRecords {
      *
      * @param loopIndex the index of the loop that uses it
      */
-    public LeaderSource leaderSource(NodeImage leader, int loopIndex) {
+    public LeaderSource leaderSource(NodeImage leader, int loopIndex, boolean isCatchUp) {
         return new WireLeaderSource(
                 client,
                 address(leader),
-                LanePurpose.REPLICATION.lane(loopIndex),
+                (isCatchUp ? LanePurpose.CATCH_UP : LanePurpose.REPLICATION).lane(loopIndex),
                 localId,
                 localNodeEpoch,
                 memory);

@@ -26,6 +26,7 @@ final class BrokerSeries {
         logs(to, reading, detail);
         lags(to, reading, detail);
         disks(to, node);
+        diskActivities(to, node);
         to.gauge("taffrail_stray_logs", "Log directories that belong to no replica")
                 .add(node.strayCount());
     }
@@ -188,5 +189,31 @@ final class BrokerSeries {
                 total.add(disk.totalBytes(), "directory", disk.path());
             }
         }
+    }
+
+    private static void diskActivities(Exposition to, BrokerNode node) {
+        var bytes =
+                to.counter(
+                        "taffrail_disk_activity_bytes",
+                        "Bytes that an activity has read, written or freed");
+        var steps =
+                to.counter(
+                        "taffrail_disk_activity_steps",
+                        "Steps in which an activity has used the disk");
+        var waits =
+                to.counter(
+                        "taffrail_disk_activity_wait_seconds",
+                        "Time that those steps have waited for their turn and for the disk");
+        node.diskUses()
+                .forEach((directory, uses) -> {
+                    for (var use : uses) {
+                        String[] labels = {
+                            "activity", use.activity().label(), "directory", directory.toString()
+                        };
+                        bytes.add(use.bytes(), labels);
+                        steps.add(use.steps(), labels);
+                        waits.add(use.waitNs() / 1e9, labels);
+                    }
+                });
     }
 }

@@ -26,8 +26,10 @@ public final class FetchersByLoop implements FollowedPartitions {
         /**
          * @param loopIndex the index of the loop; each loop has its own connection to the leader,
          *     so its requests do not wait for those of others
+         * @param isCatchUp whether it is for partitions that are behind, which have a connection
+         *     too
          */
-        LeaderSource of(NodeImage leader, int loopIndex);
+        LeaderSource of(NodeImage leader, int loopIndex, boolean isCatchUp);
     }
 
     public FetchersByLoop(List<Loop> loops, LeaderSources sources, ReplicationThrottle throttle) {
@@ -36,7 +38,9 @@ public final class FetchersByLoop implements FollowedPartitions {
             byLoop.put(
                     loops.get(i),
                     new ReplicaFetchers(
-                            loops.get(i), leader -> sources.of(leader, loopIndex), throttle));
+                            loops.get(i),
+                            (leader, isCatchUp) -> sources.of(leader, loopIndex, isCatchUp),
+                            throttle));
         }
     }
 

@@ -18,6 +18,9 @@ public interface LeaderSource {
      */
     CompletableFuture<Map<PartitionId, LeaderResponse>> fetch(Round round);
 
+    /** While a follower that catches up is losing ground, it gets responses of the full size. */
+    default void setUrgent(boolean isLosing) {}
+
     /**
      * The partitions to fetch, as a delta from the previous round, because few of many thousands
      * change. The caller owns it again once the response has arrived.

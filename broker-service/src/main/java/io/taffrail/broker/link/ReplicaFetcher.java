@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,8 @@ final class ReplicaFetcher {
     private final Map<PartitionId, FetchTarget> targets = new LinkedHashMap<>();
     private Map<PartitionId, FetchTarget> changed = new LinkedHashMap<>();
     private Set<PartitionId> paused = new HashSet<>();
+    private ReplicaFetcher other = this;
+    private IntPredicate isForOther = _ -> false;
     private boolean isFetching;
     private boolean isClosed;
     private int inRound;
@@ -66,6 +69,12 @@ final class ReplicaFetcher {
 
         // Until this is true, any response belongs to a request of an earlier epoch.
         boolean isRequested;
+
+        // How many responses in a row have left it before the high watermark.
+        int responsesBehind;
+
+        // The offsets that it lacked before the last response with records.
+        long lag = Long.MAX_VALUE;
 
         Followed(Partition partition, int leaderEpoch) {
             this.partition = partition;
@@ -84,6 +93,14 @@ final class ReplicaFetcher {
         this.loop = loop;
     }
 
+    /**
+     * @param when gets the number of responses in a row that have left a partition behind
+     */
+    void handOver(ReplicaFetcher to, IntPredicate when) {
+        other = to;
+        isForOther = when;
+    }
+
     boolean isEmpty() {
         return followed.isEmpty();
     }
@@ -100,6 +117,9 @@ final class ReplicaFetcher {
     void remove(PartitionId id) {
         followed.remove(id);
         pause(id);
+        if (followed.isEmpty()) {
+            source.setUrgent(false);
+        }
     }
 
     void close() {
@@ -204,6 +224,13 @@ final class ReplicaFetcher {
         }
         if (response instanceof LeaderResponse.Records records) {
             each.highWatermark = records.highWatermark();
+            if (records.batches().hasRemaining()) {
+                long lag = each.highWatermark - target.position().fetchOffset();
+                if (lag >= each.lag) {
+                    source.setUrgent(true);
+                }
+                each.lag = lag;
+            }
             if (isThrottled(each, target.position())) {
                 throttle.fetchedAsFollower(records.batches().remaining());
             }
@@ -233,7 +260,7 @@ final class ReplicaFetcher {
             return;
         }
         switch (result) {
-            case UpTo upTo -> setTargetAfterThrottle(each, upTo.next());
+            case UpTo upTo -> proceed(each, upTo.next());
             case TryLater later -> loop.schedule(RETRY_MS, () -> retryTarget(each, later.next()));
             // The partition registers again when it resumes following.
             case NotFollowing _ -> remove(each.partition.id());
@@ -243,5 +270,19 @@ final class ReplicaFetcher {
             }
         }
         fetch();
+    }
+
+    /** No request for the partition is in flight, so the leader gets its positions in order. */
+    private void proceed(Followed each, ReplicaPosition next) {
+        each.responsesBehind =
+                next.fetchOffset() < each.highWatermark ? each.responsesBehind + 1 : 0;
+        if (isForOther.test(each.responsesBehind)) {
+            remove(each.partition.id());
+            each.isRequested = false;
+            other.followed.put(each.partition.id(), each);
+            other.retryTarget(each, next);
+        } else {
+            setTargetAfterThrottle(each, next);
+        }
     }
 }

@@ -8,7 +8,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaFetchers {
 
     private final Loop loop;
-    private final Function<NodeImage, LeaderSource> sources;
+    private final BiFunction<NodeImage, Boolean, LeaderSource> sources;
     private final ReplicationThrottle throttle;
 
     // Owned by the loop.
@@ -28,13 +28,15 @@ final class ReplicaFetchers {
 
     private record Following(Partition partition, int leaderId, int leaderEpoch) {}
 
-    private record Running(NodeImage leader, ReplicaFetcher fetcher) {}
+    private record Running(NodeImage leader, LeaderFetchers fetcher) {}
 
     /**
      * @param loop the partitions' loop, which also runs the fetchers
      */
     ReplicaFetchers(
-            Loop loop, Function<NodeImage, LeaderSource> sources, ReplicationThrottle throttle) {
+            Loop loop,
+            BiFunction<NodeImage, Boolean, LeaderSource> sources,
+            ReplicationThrottle throttle) {
         this.throttle = throttle;
         this.loop = loop;
         this.sources = sources;
@@ -45,7 +47,7 @@ final class ReplicaFetchers {
         loop.execute(() -> {
             stop(partition);
             followings.put(partition.id(), new Following(partition, leaderId, leaderEpoch));
-            ReplicaFetcher fetcher = fetcher(leaderId);
+            LeaderFetchers fetcher = fetcher(leaderId);
             if (fetcher != null) {
                 fetcher.add(partition, leaderEpoch);
             }
@@ -101,7 +103,7 @@ final class ReplicaFetchers {
         if (before != null) {
             before.fetcher().close();
         }
-        ReplicaFetcher fetcher = fetcher(leaderId);
+        LeaderFetchers fetcher = fetcher(leaderId);
         if (fetcher == null) {
             return;
         }
@@ -113,7 +115,7 @@ final class ReplicaFetchers {
     }
 
     /** Null while the leader's address is unknown. */
-    private @Nullable ReplicaFetcher fetcher(int leaderId) {
+    private @Nullable LeaderFetchers fetcher(int leaderId) {
         Running known = running.get(leaderId);
         if (known != null) {
             return known.fetcher();
@@ -123,7 +125,12 @@ final class ReplicaFetchers {
             return null;
         }
         var fetcher =
-                new ReplicaFetcher("broker " + leaderId, sources.apply(leader), loop, throttle);
+                new LeaderFetchers(
+                        "broker " + leaderId,
+                        sources.apply(leader, false),
+                        sources.apply(leader, true),
+                        loop,
+                        throttle);
         running.put(leaderId, new Running(leader, fetcher));
         return fetcher;
     }

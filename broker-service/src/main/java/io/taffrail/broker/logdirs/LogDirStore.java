@@ -16,6 +16,8 @@ import io.taffrail.broker.storage.directory.StrayLog;
 import io.taffrail.broker.storage.journal.JournalReplay;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
+import io.taffrail.broker.storage.scheduler.DiskScheduler;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.memory.SharedPool;
@@ -29,6 +31,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,6 +68,9 @@ public final class LogDirStore implements LogStore {
 
     /** Results of background recoveries, kept while their waiters run. */
     private final Map<PartitionId, Prepared> prepared = new ConcurrentHashMap<>();
+
+    /** The directories of the logs that workers are creating. */
+    private final List<LogDirectory> creating = new ArrayList<>();
 
     private record Prepared(@Nullable PartitionLog log, @Nullable IOException failure) {}
 
@@ -118,7 +125,7 @@ public final class LogDirStore implements LogStore {
         LogDirectory holder = holderOf(id, isNewHere);
         LogDirectory target = holder == null ? dirs.leastUsed() : holder;
         if (target == null) {
-            throw new IOException("all log directories have failed: replace a disk and restart");
+            throw allFailed();
         }
         PartitionLog log = claim(target, id, config, loop);
         if (doubt(id) != null) {
@@ -146,6 +153,44 @@ public final class LogDirStore implements LogStore {
                         () -> prepared.put(id, recover(holder, id, config, loop)),
                         () -> closeUnclaimed(id))
                 && work.await(name, retry);
+    }
+
+    @Override
+    public boolean prepareNew(
+            PartitionId id, boolean isNewHere, LogConfig config, Loop loop, Runnable retry) {
+        PartitionName name = id.name();
+        return dirs.holderOf(name) == null
+                && (isNewHere || dirs.unopened().isEmpty())
+                && !prepared.containsKey(id)
+                && !pendingDeletion.containsKey(name)
+                && work.create(
+                        name,
+                        loop,
+                        () -> prepared.put(id, create(id, config, loop)),
+                        () -> closeUnclaimed(id))
+                && work.await(name, retry);
+    }
+
+    private Prepared create(PartitionId id, LogConfig config, Loop loop) {
+        LogDirectory target;
+        synchronized (creating) {
+            target = dirs.leastUsed(creating);
+            if (target == null) {
+                return new Prepared(null, allFailed());
+            }
+            creating.add(target);
+        }
+        try {
+            return recover(target, id, config, loop);
+        } finally {
+            synchronized (creating) {
+                creating.remove(target);
+            }
+        }
+    }
+
+    private static IOException allFailed() {
+        return new IOException("all log directories have failed: replace a disk and restart");
     }
 
     private Prepared recover(LogDirectory holder, PartitionId id, LogConfig config, Loop loop) {
@@ -485,7 +530,7 @@ public final class LogDirStore implements LogStore {
     public boolean eraseDeleted() {
         var hasMore = new AtomicBoolean();
         inEachDirectory(each -> {
-            if (each.journal().erase()) {
+            if (DiskActivity.DELETION.call(each.journal()::erase)) {
                 hasMore.set(true);
             }
         });
@@ -515,6 +560,18 @@ public final class LogDirStore implements LogStore {
                 .filter(each -> !each.isOffline())
                 .map(LogDirectory::path)
                 .toList();
+    }
+
+    /** What has used each file system, by the first of its directories. Thread-safe. */
+    public Map<Path, List<DiskScheduler.Use>> diskUses() {
+        Map<Path, List<DiskScheduler.Use>> uses = new LinkedHashMap<>();
+        Set<DiskScheduler> seen = new HashSet<>();
+        for (LogDirectory each : dirs.directories()) {
+            if (seen.add(each.volume().scheduler())) {
+                uses.put(each.path(), each.volume().scheduler().uses());
+            }
+        }
+        return uses;
     }
 
     public boolean isSpaceScarce() {

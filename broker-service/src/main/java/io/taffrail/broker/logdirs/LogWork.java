@@ -1,6 +1,7 @@
 package io.taffrail.broker.logdirs;
 
 import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,14 +15,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers and deletes logs outside the event loops, one job at a time for each partition name.
- * Jobs are started, and their waiters run, on the loop of that name.
+ * Creates, recovers and deletes logs outside the event loops, one job at a time for each partition
+ * name. Jobs are started, and their waiters run, on the loop of that name.
  */
 public final class LogWork {
     private static final int RECOVERY_THREADS = 4;
     private static final int DELETION_THREADS = 2;
 
     private final @Nullable Executor recoveries;
+    private final @Nullable Executor creations;
     private final Executor deletions;
     private final Runnable awaitJobs;
     private final Map<PartitionName, List<Runnable>> waiters = new ConcurrentHashMap<>();
@@ -32,8 +34,17 @@ public final class LogWork {
      * @param awaitJobs returns when both executors have run all their jobs
      */
     public LogWork(@Nullable Executor recoveries, Executor deletions, Runnable awaitJobs) {
+        this(recoveries, recoveries, deletions, awaitJobs);
+    }
+
+    private LogWork(
+            @Nullable Executor recoveries,
+            @Nullable Executor creations,
+            Executor deletions,
+            Runnable awaitJobs) {
+        this.creations = creations;
         this.recoveries = recoveries;
-        this.deletions = deletions;
+        this.deletions = recoveries == null ? deletions : DiskActivity.DELETION.on(deletions);
         this.awaitJobs = awaitJobs;
     }
 
@@ -45,10 +56,13 @@ public final class LogWork {
     public static LogWork onThreads() {
         ExecutorService recoveries = threads("log-recovery-", RECOVERY_THREADS);
         ExecutorService deletions = threads("log-deletion-", DELETION_THREADS);
+        ExecutorService creations = threads("log-creation-", RECOVERY_THREADS);
         return new LogWork(
                 recoveries,
+                creations,
                 deletions,
                 () -> {
+                    creations.close();
                     recoveries.close();
                     deletions.close();
                 });
@@ -87,11 +101,25 @@ public final class LogWork {
      * @param last runs after the waiters
      * @return false if the caller has to do the work itself
      */
-    synchronized boolean recover(PartitionName name, Loop loop, Runnable job, Runnable last) {
-        if (recoveries == null || isStopped) {
+    boolean recover(PartitionName name, Loop loop, Runnable job, Runnable last) {
+        return tryStart(recoveries, name, loop, job, last);
+    }
+
+    /** Like {@link #recover}, but it does not wait behind recoveries. */
+    boolean create(PartitionName name, Loop loop, Runnable job, Runnable last) {
+        return tryStart(creations, name, loop, job, last);
+    }
+
+    private synchronized boolean tryStart(
+            @Nullable Executor threads,
+            PartitionName name,
+            Loop loop,
+            Runnable job,
+            Runnable last) {
+        if (threads == null || isStopped) {
             return false;
         }
-        start(recoveries, name, loop, job, last);
+        start(threads, name, loop, job, last);
         return true;
     }
 

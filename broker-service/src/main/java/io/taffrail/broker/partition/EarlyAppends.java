@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +23,7 @@ final class EarlyAppends {
 
     private final Supplier<CompletableFuture<Boolean>> refreshMetadata;
     private final Loop loop;
+    private final Predicate<Runnable> defers;
     private final Consumer<List<PendingAppend>> onRefreshed;
 
     private List<PendingAppend> held = new ArrayList<>();
@@ -30,14 +32,18 @@ final class EarlyAppends {
     /**
      * @param refreshMetadata refreshes the metadata; completes when it has been passed to the
      *     partitions
+     * @param defers whether the log is being recovered or created; if so, it runs its argument
+     *     afterwards
      * @param onRefreshed receives the held appends, in order
      */
     EarlyAppends(
             Supplier<CompletableFuture<Boolean>> refreshMetadata,
             Loop loop,
+            Predicate<Runnable> defers,
             Consumer<List<PendingAppend>> onRefreshed) {
         this.refreshMetadata = refreshMetadata;
         this.loop = loop;
+        this.defers = defers;
         this.onRefreshed = onRefreshed;
     }
 
@@ -69,7 +75,7 @@ final class EarlyAppends {
     }
 
     private void release() {
-        if (isWaiting()) {
+        if (isWaiting() && !defers.test(this::release)) {
             List<PendingAppend> batch = held;
             held = new ArrayList<>();
             isRefreshed = true;

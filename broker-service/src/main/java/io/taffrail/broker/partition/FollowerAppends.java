@@ -219,6 +219,7 @@ final class FollowerAppends {
     private void followOffsets(PartitionLog log, LeaderResponse.Records records) {
         long endOffset = log.view().endOffset();
         long nowMs = clock.stopwatchMs();
+        log.setCatchingUp(endOffset < records.highWatermark());
         lag = ReplicaLag.after(lag, records.highWatermark() - endOffset, nowMs);
         highWatermark = Math.max(highWatermark, Math.min(records.highWatermark(), endOffset));
         log.deleteRecordsBefore(Math.min(records.logStartOffset(), highWatermark));

@@ -80,7 +80,9 @@ final class LeaderAppends {
         this.leader = leader;
         this.timeouts = new AckTimeouts(id, loop, clock, pendingAcksAll);
         this.followerWait = new FollowerWait(id, clock, traffic);
-        this.earlyAppends = new EarlyAppends(ports.refreshMetadata(), loop, this::append);
+        this.earlyAppends =
+                new EarlyAppends(
+                        ports.refreshMetadata(), loop, leader::defersForRecovery, this::append);
         this.transactionStarts =
                 new TransactionStarts(loop, ports.clock(), this::append, this::reject);
         this.schemaWaits =

@@ -43,6 +43,12 @@ final class LogOpening {
         this.isNewHere = isNewHere;
     }
 
+    /** Whether the log is being recovered or created. If so, {@code retry} runs afterwards. */
+    boolean defers(LogConfig config, Runnable retry) {
+        return store.prepare(id, config, loop, retry)
+                || store.prepareNew(id, isNewHere, config, loop, retry);
+    }
+
     /**
      * @param leaderEpoch the epoch in which this broker leads, or -1
      */

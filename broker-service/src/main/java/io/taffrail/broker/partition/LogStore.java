@@ -39,6 +39,12 @@ public interface LogStore {
         return false;
     }
 
+    /** Like {@link #prepare}, for a log that {@link #open} would create. */
+    default boolean prepareNew(
+            PartitionId id, boolean isNewHere, LogConfig config, Loop loop, Runnable retry) {
+        return false;
+    }
+
     /**
      * Whether the partition has a closed local log that exceeds its retention limits. Call on the
      * loop that would own the log.

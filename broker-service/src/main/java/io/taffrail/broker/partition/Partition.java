@@ -305,12 +305,12 @@ public final class Partition {
         }
     }
 
-    /** Whether the log is being recovered. If so, the action runs afterwards. */
+    /** Whether the log is being recovered or created. If so, the action runs afterwards. */
     boolean defersForRecovery(Runnable retry) {
         return log == null
                 && !(role instanceof Offline)
                 && ports.store().doubt(id) == null
-                && ports.store().prepare(id, config, loop, retry);
+                && opening.defers(config, retry);
     }
 
     /** Opens the log if this broker is the leader. Call on the loop. */
@@ -629,6 +629,11 @@ public final class Partition {
         if (known != null) {
             known.work().tick(false, producerExpirationMs);
         }
+    }
+
+    /** Whether the metadata has this replica in the ISR. Call on the loop. */
+    public boolean isInSync() {
+        return assigned.isr().contains(ports.localId());
     }
 
     boolean isOpen() {

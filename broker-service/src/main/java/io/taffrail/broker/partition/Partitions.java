@@ -442,9 +442,7 @@ public final class Partitions {
      * Thread-safe.
      */
     public void tidy(long producerExpirationMs) {
-        for (Partition partition : all()) {
-            partition.loop().execute(() -> partition.tidy(producerExpirationMs));
-        }
+        PartitionRounds.oneAtATime(all(), partition -> partition.tidy(producerExpirationMs));
     }
 
     /** Makes every leader check for lagging followers. Thread-safe. */

@@ -9,9 +9,12 @@ import io.taffrail.broker.queue.state.Snapshot;
 import io.taffrail.broker.queue.state.Totals;
 import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.broker.storage.read.ReadableLog;
+import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.tier.NotCachedException;
 import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.broker.tier.RemoteStorageException;
+import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -64,6 +67,7 @@ final class Queue {
     private final Deque<Visit> afterScan = new ArrayDeque<>();
     private final LinkedHashMap<String, Long> lastFetchMs = new LinkedHashMap<>();
     private final Runnable wake = this::wake;
+    private final Runnable onLoaded;
     private SharePartition state;
     private PartitionView view;
     private Totals reportedTotals;
@@ -94,6 +98,7 @@ final class Queue {
         this.ports = queues.ports;
         this.key = key;
         this.partition = partition;
+        this.onLoaded = () -> partition.loop().execute(this::step);
         this.view = view;
         this.leaderEpoch = view.leaderEpoch();
         this.writes = new QueueWrites(partition.loop(), ports, this::write, this::onWritten);
@@ -224,10 +229,11 @@ final class Queue {
         return memory.remainingCapacity(state) > 0;
     }
 
-    QueueScan scan() {
+    QueueScan scan(ReadableLog log) {
         return new QueueScan(
                 state,
                 view,
+                log,
                 delay,
                 memory.remainingCapacity(state),
                 ports.stopwatchMs(),
@@ -326,7 +332,13 @@ final class Queue {
         }
         int members = Math.max(1, lastFetchMs.size());
         QueueSettings settings = state.settings();
-        QueueScan scan = scan();
+        QueueScan scan =
+                scan(
+                        new NonBlockingLog(
+                                partition.id(),
+                                TieredLog.cachedOnly(view.records()),
+                                view.log(),
+                                onLoaded));
         QueueDelivery delivery = null;
         try {
             if (scan.prepare(
@@ -340,6 +352,11 @@ final class Queue {
                 }
                 delivery = new QueueDelivery(state.begin(options, members), new ArrayList<>());
                 scan.collect(delivery, options.bytesMax(), options.equals(fetch.options));
+            }
+        } catch (ColdReadException e) {
+            if (delivery == null || delivery.regions().isEmpty()) {
+                isScanning = true;
+                return false;
             }
         } catch (NotCachedException e) {
             if (delivery == null || delivery.regions().isEmpty()) {

@@ -67,7 +67,7 @@ final class QueueGauge {
         ReadableLog log = queue.view().records();
         try {
             // Otherwise a transaction marker would count as the oldest record.
-            queue.scan().skipEmptyBatches();
+            queue.scan(TieredLog.cachedOnly(log)).skipEmptyBatches();
         } catch (NotCachedException e) {
             // The oldest record can be in another block.
         }

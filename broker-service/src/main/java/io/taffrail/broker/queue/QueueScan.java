@@ -5,8 +5,8 @@ import io.taffrail.broker.queue.state.QueueSettings;
 import io.taffrail.broker.queue.state.SharePartition;
 import io.taffrail.broker.storage.read.AbortedBatches;
 import io.taffrail.broker.storage.read.ReadableLog;
+import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.tier.NotCachedException;
-import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.KeyHash;
 import java.io.IOException;
@@ -44,6 +44,7 @@ final class QueueScan {
     QueueScan(
             SharePartition state,
             PartitionView view,
+            ReadableLog log,
             DeliveryDelay delay,
             int affordable,
             long nowMs,
@@ -52,7 +53,7 @@ final class QueueScan {
         this.settings = state.settings();
         this.delay = delay;
         this.endOffset = endOffset(view, settings);
-        ReadableLog log = TieredLog.cachedOnly(view.records());
+
         this.cursor = new BatchCursor(log, endOffset);
         this.batch = cursor.header;
         this.aborted = new AbortedBatches(log);
@@ -90,7 +91,7 @@ final class QueueScan {
     private boolean admitAhead() throws IOException {
         try {
             return admit();
-        } catch (NotCachedException e) {
+        } catch (NotCachedException | ColdReadException e) {
             if (state.ready() == 0) {
                 throw e;
             }

@@ -16,6 +16,7 @@ import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A follower learns of its leader's next epoch while a fetch of the previous epoch is in flight.
- */
+/** A follower changes its epoch or its fetcher while fetches are in flight. */
 class FollowingAnewTest {
 
     @TempDir Path root;
@@ -36,11 +35,41 @@ class FollowingAnewTest {
     private final List<LeaderSource.Round> rounds = new ArrayList<>();
     private final List<CompletableFuture<Map<PartitionId, LeaderResponse>>> responses =
             new ArrayList<>();
+    private final List<CompletableFuture<Map<PartitionId, LeaderResponse>>> catchUps =
+            new ArrayList<>();
     private final FetchersByLoop fetchers =
             new FetchersByLoop(
                     List.of(loop),
-                    (_, _) -> this::fetch,
+                    (_, _, isCatchUp) -> isCatchUp ? this::catchUp : this::fetch,
                     new ReplicationThrottle(2, Clock.system()));
+
+    @Test
+    void aPartitionHasItsOwnFetcherWhileItIsBehind() throws IOException {
+        fetchers.follow(MetadataImage.EMPTY.evolve(new NodeRegistered(leader()), 1));
+        var store = new SyncedAtOnce(root, 2);
+        Partition live =
+                partition(store, "live", PartitionImage.created(0, List.of(1, 2), List.of(1, 2)));
+        Partition behind =
+                partition(store, "behind", PartitionImage.created(0, List.of(1, 2), List.of(1)));
+        live.begin();
+        behind.begin();
+
+        catchUps.getLast().complete(endsAt(behind, 100));
+        responses.getLast().complete(endsAt(live, 0));
+        assertThat(rounds.getLast().all()).containsOnlyKeys(live.id());
+
+        catchUps.getLast().complete(endsAt(behind, 0));
+        responses.getLast().complete(endsAt(live, 0));
+        responses.getLast().complete(endsAt(behind, 100));
+        assertThat(rounds.getLast().all()).containsOnlyKeys(live.id(), behind.id());
+        assertThat(catchUps).hasSize(2);
+
+        for (int i = 0; i < 20; i++) {
+            responses.getLast().complete(endsAt(behind, 100));
+        }
+        assertThat(rounds.getLast().all()).containsOnlyKeys(live.id());
+        assertThat(catchUps).hasSize(3);
+    }
 
     @Test
     void aRejectionFromThePreviousEpochDoesNotDelayTheNext() throws IOException {
@@ -67,6 +96,19 @@ class FollowingAnewTest {
         rounds.add(round);
         responses.add(response);
         return response;
+    }
+
+    private CompletableFuture<Map<PartitionId, LeaderResponse>> catchUp(LeaderSource.Round round) {
+        assertThat(round.all().keySet()).extracting(PartitionId::topic).containsExactly("behind");
+        catchUps.add(new CompletableFuture<>());
+        return catchUps.getLast();
+    }
+
+    private static Map<PartitionId, LeaderResponse> endsAt(
+            Partition partition, long highWatermark) {
+        return Map.of(
+                partition.id(),
+                new LeaderResponse.Records(ByteBuffer.allocate(0), highWatermark, 0));
     }
 
     private Partition partition(LogStore store, String topic, PartitionImage image) {

@@ -10,6 +10,7 @@ import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.scheduler.Scheduling;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.TailPool;
 import io.taffrail.broker.tier.Bucket;
@@ -44,6 +45,7 @@ final class SimEnvironment implements BrokerEnvironment {
 
     private static final int MAILBOX_LIMIT = 100_000;
     private static final int OPEN_FILES_MAX = 4;
+    private static final int STEP_BYTES = 64;
     private static final long ERASE_MS = 2_000;
     private static final long BACKGROUND_NS_MAX = 20_000_000;
 
@@ -123,6 +125,12 @@ final class SimEnvironment implements BrokerEnvironment {
     @Override
     public SimWork newWorker(String name) {
         return new SimWork(process, world.random(), () -> BACKGROUND_NS_MAX);
+    }
+
+    @Override
+    public Scheduling scheduling() {
+        return new Scheduling(
+                clock(), STEP_BYTES, _ -> new SimWork(process, world.random(), syncNsMax));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.taffrail.simulation.cluster;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.GroupCommit;
 import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.kernel.runtime.Clock;
 
 /**
@@ -43,7 +44,7 @@ final class SimSyncs extends GroupCommit {
     }
 
     @Override
-    protected void runFileSync(Runnable job) {
+    protected void runFileSync(Runnable job, DiskActivity activity) {
         threads.execute(job);
     }
 

@@ -374,4 +374,16 @@ public class SimDisk implements Disk {
         }
         return all;
     }
+
+    /** Like ZFS, so that readers take the path of cold reads. */
+    @Override
+    public long cachedBytes(Path file, long position, int bytes) {
+        return 0;
+    }
+
+    /** It makes nothing durable. */
+    @Override
+    public boolean writeOut(Path file, long position, int bytes) {
+        return true;
+    }
 }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,7 +102,15 @@ class QueueScenarioTest {
         pass(1_000 * MS);
         QueueFetch member = memberFetch();
         var done = member.begin(List.of(key));
-        assertThat(await(send(Action.DESCRIBE, -1, -1), 1_000).counts().inFlight()).isOne();
+        // The record is locked as soon as it has been read from disk.
+        assertThat(
+                        LongStream.range(0, 100_000)
+                                .anyMatch(_ ->
+                                        await(send(Action.DESCRIBE, -1, -1), 1_000)
+                                                        .counts()
+                                                        .inFlight()
+                                                == 1))
+                .isTrue();
 
         member.abandon();
 

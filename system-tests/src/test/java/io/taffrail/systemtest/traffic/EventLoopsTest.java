@@ -3,6 +3,7 @@ package io.taffrail.systemtest.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.systemtest.NodeProcess;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -39,8 +41,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The flight recorder reports every wait of a node's network threads, however short, so a blocking
- * call fails this test on any machine.
+ * The flight recorder reports every wait of a node's network threads and partition loops, however
+ * short, so a blocking call fails this test on any machine.
  */
 @Tag("system")
 @Tag("alone")
@@ -53,7 +55,7 @@ class EventLoopsTest {
     private Path directory;
 
     @Test
-    void noNetworkThreadWaits() throws Exception {
+    void noEventLoopWaits() throws Exception {
         run(1_000);
     }
 
@@ -67,11 +69,27 @@ class EventLoopsTest {
     private void run(int topics) throws Exception {
         Path recording = directory.resolve("waits.jfr");
         try (var node = new NodeProcess(directory)) {
+            var cold = new ColdTopic(node);
+            node.start();
+            cold.fill();
+            node.stop();
             node.environment()
                     .merge("TAFFRAIL_JAVA_OPTS", recorder(recording), (a, b) -> a + " " + b);
-            node.start();
+            node.start(
+                    "log.cleaner.backoff.ms=100",
+                    "taffrail.broker.maintenance-ms=500",
+                    "taffrail.storage.url=file://" + directory.resolve("store"));
             Map<String, Object> client = Map.of("bootstrap.servers", node.bootstrapServers());
             useRecords(client, node.httpUrl());
+            long readBefore = bytesReadByLoops(node.pid());
+            cold.read();
+            // Loading a class can also read from the disk.
+            assertThat(bytesReadByLoops(node.pid()) - readBefore)
+                    .isLessThan(ColdTopic.RECORDS * ColdTopic.RECORD_BYTES / 4);
+            cold.compactAndUpload();
+            assertThat(cold.get("/actuator/prometheus"))
+                    .containsPattern(
+                            "taffrail_disk_activity_bytes_total\\{activity=.compaction.*} [1-9]");
             try (Admin admin = Admin.create(client)) {
                 inspect(admin);
                 changeManyTopics(admin, topics);
@@ -81,7 +99,7 @@ class EventLoopsTest {
             node.stop();
         }
 
-        assertThat(waitsOfNetworkThreads(recording)).isEmpty();
+        assertThat(waitsOfLoops(recording)).isEmpty();
     }
 
     private String recorder(Path recording) throws IOException {
@@ -180,7 +198,7 @@ class EventLoopsTest {
         assertThat(admin.listTopics().names().get()).doesNotContainAnyElementsOf(names);
     }
 
-    private static Set<String> waitsOfNetworkThreads(Path recording) throws IOException {
+    private static Set<String> waitsOfLoops(Path recording) throws IOException {
         Set<String> waits = new TreeSet<>();
         int events = 0;
         try (var file = new RecordingFile(recording)) {
@@ -194,7 +212,9 @@ class EventLoopsTest {
                         event.getStackTrace().getFrames().stream()
                                 .map(EventLoopsTest::call)
                                 .toList();
-                if (thread.matches(".*-io-\\d+-\\d+") && !isForLock(calls)) {
+                if ((thread.matches(".*-io-\\d+-\\d+")
+                                || thread.startsWith("partitions-") && !isIdleOrClosing(calls))
+                        && !isForLock(calls)) {
                     waits.add(
                             thread.replaceAll("-\\d+", "")
                                     + " "
@@ -204,6 +224,32 @@ class EventLoopsTest {
         }
         assertThat(events).as("recorded waits of other threads").isPositive();
         return waits;
+    }
+
+    private static boolean isIdleOrClosing(List<String> calls) {
+        return calls.contains("Partition.close")
+                || calls.size() > 2 && calls.get(2).startsWith("ThreadLoop.");
+    }
+
+    /** As Linux has counted them, which includes sendfile and read-ahead. */
+    private static long bytesReadByLoops(long pid) throws IOException {
+        long bytes = 0;
+        for (File thread :
+                Objects.requireNonNullElse(
+                        new File("/proc/" + pid + "/task").listFiles(), new File[0])) {
+            try {
+                if (Files.readString(thread.toPath().resolve("comm"))
+                        .matches("(?s)partitions-.*|.*-io.*")) {
+                    bytes +=
+                            Long.parseLong(
+                                    Files.readString(thread.toPath().resolve("io"))
+                                            .replaceAll("(?s).*read_bytes: (\\d+).*", "$1"));
+                }
+            } catch (IOException ended) {
+                // Loops do not end.
+            }
+        }
+        return bytes;
     }
 
     /** A contended lock is held only briefly. */

@@ -5,6 +5,7 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.compact.KeptRecords.Tombstones;
 import io.taffrail.broker.storage.compact.SegmentGroups.Group;
 import io.taffrail.broker.storage.read.AbortedBatches;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.segment.SegmentBatches;
 import io.taffrail.broker.storage.volume.LogDisk;
@@ -91,6 +92,7 @@ public final class LogCompaction implements AutoCloseable {
     private int groupIndex;
     private @Nullable NewSegment target;
     private @Nullable Ready ready;
+    private @Nullable SegmentSwap swap;
     private boolean isJournalForgotten;
 
     /** How many segments of the plan are no longer pinned. */
@@ -128,13 +130,25 @@ public final class LogCompaction implements AutoCloseable {
             return Next.END;
         }
         try {
-            return kept == null ? readKeys() : write(kept);
+            return DiskActivity.COMPACTION.call(this::work);
         } catch (IOException e) {
             if (isCancelled()) {
                 // The log was closed or truncated during this step.
                 return Next.END;
             }
             throw e;
+        }
+    }
+
+    private Next work() throws IOException {
+        SegmentSwap begun = swap;
+        if (begun != null && begun.isInProgress()) {
+            plan.disk().volume().scheduler().run(0, begun::sync);
+            return Next.REPLACE;
+        }
+        swap = null;
+        try {
+            return kept == null ? readKeys() : write(kept);
         } catch (CorruptBatchException e) {
             throw new IOException(
                     "%s has a batch that cannot be decompressed: %s"
@@ -305,7 +319,13 @@ public final class LogCompaction implements AutoCloseable {
         return ready;
     }
 
-    public void saved(long bytes) {
+    /** The swap that the last step has synced, or null. */
+    public @Nullable SegmentSwap swap() {
+        return swap;
+    }
+
+    public void onSwapped(SegmentSwap begun, long bytes) {
+        swap = begun;
         ready = null;
         savedBytes += bytes;
     }
@@ -352,6 +372,9 @@ public final class LogCompaction implements AutoCloseable {
     /** Releases resources, and deletes output that has not been swapped in. */
     @Override
     public void close() throws IOException {
+        if (swap != null) {
+            swap.abandon();
+        }
         unpinBefore(plan.segments().size());
         reader.close();
         if (kept != null) {

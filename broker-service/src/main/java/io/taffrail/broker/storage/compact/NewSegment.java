@@ -10,6 +10,7 @@ import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A segment that is written completely before it replaces others. Until then it has temporary file
@@ -21,6 +22,9 @@ public final class NewSegment implements KeptRecords.Target {
     static final String OF_COMPACTION = LogFiles.TEMPORARY;
     public static final String OF_REPAIR = ".repair" + LogFiles.TEMPORARY;
 
+    /** Beyond this, the kernel might start to write the output itself, all at once. */
+    private static final long UNWRITTEN_BYTES_MAX = 8 << 20;
+
     private final LogDisk disk;
     private final String suffix;
     private final boolean isInternal;
@@ -28,7 +32,11 @@ public final class NewSegment implements KeptRecords.Target {
     private final int indexIntervalBytes;
     private final ByteBuffer buffer;
     private final BatchHeader header = new BatchHeader();
-    private volatile boolean isAdopted;
+
+    /**
+     * Whether the files were adopted or dropped. A stopping compactor races with the loop for them.
+     */
+    private boolean isTaken;
 
     /**
      * @param suffix appended to the regular file names
@@ -89,27 +97,34 @@ public final class NewSegment implements KeptRecords.Target {
             space.admit(FreeSpace.Writer.STATE_REWRITE, bytes.remaining());
         }
         segment.write(new ByteBuffer[] {bytes}, 1);
+        if (segment.unwrittenBytes() > UNWRITTEN_BYTES_MAX) {
+            segment.writeOut();
+        }
     }
 
     /** Flushes the buffer, syncs the files and closes them. */
     public void finish() throws IOException {
         flush();
         segment.seal();
+        segment.writeOut();
         for (AppendFile file : segment.filesToSync()) {
-            file.sync();
+            segment.scheduler().run(segment.unwrittenBytes(), file::sync);
         }
         segment.close();
     }
 
     /** Deletes the written files, on a best-effort basis. */
     public void drop() throws IOException {
-        if (isAdopted) {
-            return;
+        synchronized (this) {
+            if (isTaken) {
+                return;
+            }
+            isTaken = true;
         }
         segment.close();
         try {
             for (String kind : LogFiles.OF_SEGMENT) {
-                disk.delete(pathOf(kind));
+                disk.deleteGradually(pathOf(kind));
             }
         } catch (IOException e) {
             // The log is closed, or its disk has failed. Opening the log removes the files.
@@ -129,9 +144,15 @@ public final class NewSegment implements KeptRecords.Target {
         return segment.sizeBytes();
     }
 
-    /** Hands the files over to the log, which has renamed the log file. */
-    public Segment adoptAt(Path logFile) {
-        isAdopted = true;
+    /**
+     * Renames the log file, and hands the files over to the log; null if they have been dropped.
+     */
+    public synchronized @Nullable Segment adoptAt(Path logFile) throws IOException {
+        if (isTaken) {
+            return null;
+        }
+        disk.rename(pathOf(LogFiles.LOG), logFile);
+        isTaken = true;
         return segment.reopenAt(logFile);
     }
 }

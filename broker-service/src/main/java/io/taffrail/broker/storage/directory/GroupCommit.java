@@ -5,11 +5,14 @@ import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.journal.WriteOnce;
 import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
+import io.taffrail.broker.storage.scheduler.DiskScheduler;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +35,9 @@ public abstract class GroupCommit implements LogSyncs {
 
     private static final long FULL_DISK_RETRY_MS = 1000;
 
+    /** A tail lets smaller ones pass, until this many times its size has been committed. */
+    private static final long PASSED_FACTOR = 32;
+
     private final LogDirectory directory;
     private final Journal journal;
     private final CommitPlan plan;
@@ -41,6 +47,7 @@ public abstract class GroupCommit implements LogSyncs {
 
     // Guarded by this.
     private List<Sync> waiting = new ArrayList<>();
+    private long takenBytes;
     private final Set<Loop> aboutToWake = new HashSet<>();
 
     /**
@@ -48,7 +55,10 @@ public abstract class GroupCommit implements LogSyncs {
      */
     private volatile boolean closed;
 
-    private record Sync(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced) {}
+    /**
+     * @param rank the lowest goes first if not all fit into one commit
+     */
+    private record Sync(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced, long rank) {}
 
     /**
      * @param observer receives the duration of each sync
@@ -71,8 +81,11 @@ public abstract class GroupCommit implements LogSyncs {
     /** Makes the checkpointer call {@link #checkpoint} soon. */
     protected abstract void wakeCheckpointer();
 
-    /** Runs the job outside the loops and the committer. */
-    protected abstract void runFileSync(Runnable job);
+    /**
+     * Runs the job outside the loops and the committer. Jobs that wait for turns must not occupy
+     * the threads of another activity.
+     */
+    protected abstract void runFileSync(Runnable job, DiskActivity activity);
 
     /** Returns after one more {@link #commitWaiting}, once all file syncs have run. */
     protected abstract void finish();
@@ -84,7 +97,8 @@ public abstract class GroupCommit implements LogSyncs {
         if (task == null) {
             return;
         }
-        var sync = new Sync(log, loop, task, onSynced);
+        var sync =
+                new Sync(log, loop, task, onSynced, takenBytes + PASSED_FACTOR * task.tailBytes());
         if (!plan.isForJournal(task)) {
             syncFiles(sync);
             return;
@@ -110,8 +124,19 @@ public abstract class GroupCommit implements LogSyncs {
         if (waiting.isEmpty()) {
             return List.of();
         }
-        List<Sync> taken = waiting;
-        waiting = new ArrayList<>();
+        long bytesMax = closed ? Long.MAX_VALUE / 2 : scheduler().commitBytes();
+        waiting.sort(Comparator.comparingLong(Sync::rank));
+        int count = 0;
+        for (long until = takenBytes + bytesMax;
+                count < waiting.size() && takenBytes < until;
+                count++) {
+            takenBytes += waiting.get(count).task.tailBytes();
+        }
+        List<Sync> taken = waiting.subList(0, count);
+        waiting = new ArrayList<>(waiting.subList(count, waiting.size()));
+        if (!waiting.isEmpty()) {
+            wakeCommitter();
+        }
         return taken;
     }
 
@@ -132,13 +157,17 @@ public abstract class GroupCommit implements LogSyncs {
     private void commit(List<Sync> syncs) {
         try {
             var tasks = new ArrayList<SyncTask>(syncs.size());
-            syncs.forEach(sync -> tasks.add(sync.task));
+            long bytes = 0;
+            for (Sync each : syncs) {
+                tasks.add(each.task);
+                bytes += each.task.tailBytes();
+            }
             long beganNs = clock.nanoTime();
-            if (journal.commit(tasks) == 0) {
+            if (scheduler().call(DiskActivity.COMMIT, bytes, () -> journal.commit(tasks)) == 0) {
                 syncs.forEach(this::syncFiles);
                 return;
             }
-            observer.onSynced(clock.nanoTime() - beganNs);
+            onCommitted(beganNs);
             onLoops(syncs, this::complete);
             if (journal.needsCheckpoint()) {
                 wakeCheckpointer();
@@ -150,15 +179,25 @@ public abstract class GroupCommit implements LogSyncs {
         }
     }
 
+    private DiskScheduler scheduler() {
+        return directory.volume().scheduler();
+    }
+
+    private void onCommitted(long beganNs) {
+        long tookNs = clock.nanoTime() - beganNs;
+        observer.onSynced(tookNs);
+        scheduler().onCommitted(tookNs);
+    }
+
     /** Does one step of each kind of background work, and wakes the checkpointer for the next. */
     protected final void checkpoint() {
         try {
             long beganNs = clock.nanoTime();
-            if (journal.syncPiece()) {
+            if (DiskActivity.SEGMENT_WRITE.call(journal::syncPiece)) {
                 writeOnce.onPieceSynced(beganNs, clock.nanoTime());
             }
-            journal.syncOld();
-            journal.grow();
+            DiskActivity.SEGMENT_WRITE.call(journal::syncOld);
+            DiskActivity.SEGMENT_WRITE.call(journal::grow);
             if (journal.needsCheckpoint() && !closed) {
                 wakeCheckpointer();
             }
@@ -179,15 +218,17 @@ public abstract class GroupCommit implements LogSyncs {
     }
 
     private void syncFiles(Sync sync) {
-        runFileSync(() -> sync.loop.execute(outcome(sync)));
+        runFileSync(() -> sync.loop.execute(outcome(sync)), sync.task.activity());
     }
 
     /** Syncs one log, and returns the follow-up task for its loop. */
     private Runnable outcome(Sync job) {
         try {
             long beganNs = clock.nanoTime();
-            job.task.run();
-            observer.onSynced(clock.nanoTime() - beganNs);
+            job.task.runInTurns(scheduler());
+            if (!job.task.isCatchUp()) {
+                onCommitted(beganNs);
+            }
             return () -> complete(job);
         } catch (DiskFullException e) {
             return () -> tryLater(job);

@@ -7,6 +7,7 @@ import io.taffrail.kernel.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,11 +119,20 @@ public final class LogDirs {
      * all have failed.
      */
     public @Nullable LogDirectory leastUsed() {
+        return leastUsed(List.of());
+    }
+
+    /**
+     * @param chosen has a directory once for each log that is about to be created there
+     */
+    public @Nullable LogDirectory leastUsed(List<LogDirectory> chosen) {
         return directories.stream()
                 .filter(directory -> !directory.isOffline())
                 .min(
                         Comparator.comparing((LogDirectory each) -> each.volume().space().isLow())
-                                .thenComparingInt(LogDirectory::partitionCount))
+                                .thenComparingInt(each ->
+                                        each.partitionCount()
+                                                + Collections.frequency(chosen, each)))
                 .orElse(null);
     }
 

@@ -1,8 +1,11 @@
 package io.taffrail.broker.storage.directory;
 
 import io.taffrail.broker.storage.journal.JournalCheckpointer;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.OwnProcess;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +18,8 @@ public final class ThreadedCommit extends GroupCommit {
     private static final long IDLE_THREAD_SECONDS = 10;
 
     private final Thread committer;
-    private final ThreadPoolExecutor fileSyncs;
+    private final String name;
+    private final Map<DiskActivity, ThreadPoolExecutor> fileSyncs = new ConcurrentHashMap<>();
     private final JournalCheckpointer checkpointer;
 
     /**
@@ -23,19 +27,24 @@ public final class ThreadedCommit extends GroupCommit {
      */
     public ThreadedCommit(LogDirectory directory, Clock clock, DiskObserver observer) {
         super(directory, clock, observer);
-        String name = String.valueOf(directory.path().getFileName());
+        name = String.valueOf(directory.path().getFileName());
         checkpointer = new JournalCheckpointer(name, directory.journal(), this::checkpoint);
-        fileSyncs =
+
+        committer = Thread.ofPlatform().name("sync-" + name).daemon().start(this::run);
+        OwnProcess.requireThread(committer, this::isClosed);
+    }
+
+    private static ThreadPoolExecutor threads(String name) {
+        var threads =
                 new ThreadPoolExecutor(
                         FILE_SYNCS_MAX,
                         FILE_SYNCS_MAX,
                         IDLE_THREAD_SECONDS,
                         TimeUnit.SECONDS,
                         new LinkedBlockingQueue<>(),
-                        Thread.ofPlatform().name("file-sync-" + name + "-", 0).daemon().factory());
-        fileSyncs.allowCoreThreadTimeOut(true);
-        committer = Thread.ofPlatform().name("sync-" + name).daemon().start(this::run);
-        OwnProcess.requireThread(committer, this::isClosed);
+                        Thread.ofPlatform().name(name + "-", 0).daemon().factory());
+        threads.allowCoreThreadTimeOut(true);
+        return threads;
     }
 
     /** This thread is never interrupted: that would close the file that is being written. */
@@ -63,8 +72,8 @@ public final class ThreadedCommit extends GroupCommit {
     }
 
     @Override
-    protected void runFileSync(Runnable job) {
-        fileSyncs.execute(job);
+    protected void runFileSync(Runnable job, DiskActivity activity) {
+        fileSyncs.computeIfAbsent(activity, _ -> threads("file-sync-" + name)).execute(job);
     }
 
     @Override
@@ -73,8 +82,10 @@ public final class ThreadedCommit extends GroupCommit {
         try {
             committer.join();
             // Not close(), which interrupts the syncs if this thread is interrupted.
-            fileSyncs.shutdown();
-            var unused = fileSyncs.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+            for (ThreadPoolExecutor threads : fileSyncs.values()) {
+                threads.shutdown();
+                var _ = threads.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.journal;
 
 import io.taffrail.broker.storage.journal.UnsyncedSegments.Backlog;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.broker.storage.volume.FreeSpace;
 import io.taffrail.broker.storage.volume.Volume;
 import io.taffrail.kernel.disk.DiskFullException;
@@ -166,6 +167,7 @@ public final class Journal {
             }
             write(next, names);
             unsynced.add(tails, nextSequence - 1, position - frameBytes);
+            disk.scheduler().onBacklog(unsynced.overdueBytes());
             if (mayBeOnlyCopy) {
                 lastFrame.write(nextSequence - 1);
             }
@@ -187,7 +189,7 @@ public final class Journal {
             return;
         }
         // Without the lock first, so that commits do not wait for a large sync.
-        sync(unsynced.takeOf(log));
+        syncInTurns(unsynced.takeOf(log));
         while (true) {
             try {
                 discard(log);
@@ -247,7 +249,7 @@ public final class Journal {
     /** False if nothing was left to do. */
     private boolean eraseBefore(long sequence) throws IOException {
         throwIfFailed();
-        if (sync(unsynced.takeBefore(sequence, 1))) {
+        if (syncInTurns(unsynced.takeBefore(sequence, 1))) {
             return true;
         }
         if (!areErasedFramesObsolete) {
@@ -256,7 +258,8 @@ public final class Journal {
             areErasedFramesObsolete = true;
         }
         for (JournalRegion region : regions) {
-            if (region.eraseSome(sequence)) {
+            int bytes = region.erasableBytes(sequence);
+            if (bytes > 0 && disk.scheduler().call(bytes, () -> region.eraseSome(sequence))) {
                 return true;
             }
         }
@@ -403,7 +406,7 @@ public final class Journal {
     /** Syncs one busy segment; false if none is due. Commits may run concurrently. */
     public boolean syncPiece() throws IOException {
         List<Backlog> piece = unsynced.takePiece();
-        if (!sync(piece)) {
+        if (!syncInTurns(piece)) {
             return false;
         }
         piece.getFirst().segment().expectPieces(size.pieceBytes());
@@ -412,7 +415,31 @@ public final class Journal {
 
     /** Syncs segments that have waited long; false if none is due. Commits may run concurrently. */
     public boolean syncOld() throws IOException {
-        return sync(unsynced.takeOld());
+        List<Backlog> step = unsynced.takeOld();
+        if (step.size() < 2) {
+            return syncInTurns(step);
+        }
+        // The journal is nearly full, so commits are about to wait for these.
+        long bytes = step.stream().mapToLong(each -> each.segment().unwrittenBytes()).sum();
+        return disk.scheduler().call(DiskActivity.COMMIT, bytes, () -> sync(step));
+    }
+
+    /** Never call it with the lock, because commits would wait for its turns. */
+    private boolean syncInTurns(List<Backlog> step) throws IOException {
+        if (step.isEmpty()) {
+            return false;
+        }
+        throwIfFailed();
+        long bytes = 0;
+        try {
+            for (Backlog each : step) {
+                each.segment().writeOut();
+                bytes += each.segment().unwrittenBytes();
+            }
+        } catch (IOException e) {
+            throw failed(e);
+        }
+        return disk.scheduler().call(bytes, () -> sync(step));
     }
 
     private boolean sync(List<Backlog> step) throws IOException {
@@ -438,7 +465,7 @@ public final class Journal {
         throwIfFailed();
         try {
             disk.space().admit(FreeSpace.Writer.PRODUCER, region.stepBytes());
-            region.grow();
+            disk.scheduler().run(region.stepBytes(), region::grow);
         } catch (IOException e) {
             throw failed(e);
         }

@@ -144,14 +144,24 @@ final class JournalRegion {
     boolean eraseSome(long sequence) throws IOException {
         fileLock.lock();
         try {
-            int keptBytes = firstSequence < sequence ? 0 : endPosition;
-            int from = Math.max(keptBytes, usedBytes - STEP_BYTES);
-            if (isClosed || from >= usedBytes) {
+            int from = usedBytes - erasableBytes(sequence);
+            if (from == usedBytes) {
                 return false;
             }
             file.overwriteDurably(ZEROS.slice(0, usedBytes - from), from);
             usedBytes = from;
             return true;
+        } finally {
+            fileLock.unlock();
+        }
+    }
+
+    /** The size of the next {@link #eraseSome}. */
+    int erasableBytes(long sequence) {
+        fileLock.lock();
+        try {
+            int keptBytes = firstSequence < sequence ? 0 : endPosition;
+            return isClosed ? 0 : Math.clamp(usedBytes - keptBytes, 0, STEP_BYTES);
         } finally {
             fileLock.unlock();
         }

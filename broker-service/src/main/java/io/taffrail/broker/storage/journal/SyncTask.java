@@ -3,6 +3,10 @@ package io.taffrail.broker.storage.journal;
 import io.taffrail.broker.storage.Checkpoint;
 import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.LogFiles;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
+import io.taffrail.broker.storage.scheduler.DiskScheduler;
+import io.taffrail.broker.storage.scheduler.DiskWork;
+import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.disk.DiskFullException;
@@ -30,6 +34,9 @@ public final class SyncTask {
     private volatile @Nullable LogTail tail;
 
     private boolean lacksSpace;
+    private List<Segment> segments = List.of();
+    private boolean isCatchUp;
+    private DiskWork.Action addition = () -> {};
 
     public SyncTask(
             Disk disk,
@@ -59,6 +66,56 @@ public final class SyncTask {
         return tail;
     }
 
+    /**
+     * @param written the segments whose files are synced
+     * @param isBehind whether the log is a follower's that no acknowledgement waits for
+     */
+    public void describe(List<Segment> written, boolean isBehind) {
+        segments = written;
+        isCatchUp = isBehind;
+    }
+
+    public boolean isCatchUp() {
+        return isCatchUp;
+    }
+
+    /** The activity with which {@link #runInTurns} would begin. */
+    public DiskActivity activity() {
+        if (isCatchUp) {
+            return DiskActivity.CATCH_UP;
+        }
+        return segments.stream().anyMatch(Segment::needsSteps)
+                ? DiskActivity.SEGMENT_WRITE
+                : DiskActivity.COMMIT;
+    }
+
+    /** Adds work to {@link #run}. The task must have no tail. */
+    public void add(DiskWork.Action work) {
+        addition = work;
+    }
+
+    public int tailBytes() {
+        LogTail known = tail;
+        return known == null ? 0 : known.bytes();
+    }
+
+    /**
+     * Like {@link #run}, but a large amount is first written in turns, so that other commits pass
+     * it.
+     */
+    public void runInTurns(DiskScheduler scheduler) throws IOException {
+        long bytes = 0;
+        for (Segment each : segments) {
+            (isCatchUp ? DiskActivity.CATCH_UP : DiskActivity.SEGMENT_WRITE)
+                    .call(DiskWork.of(each::writeOut));
+            bytes += each.unwrittenBytes();
+        }
+        scheduler.call(
+                isCatchUp ? DiskActivity.CATCH_UP : DiskActivity.COMMIT,
+                bytes,
+                DiskWork.of(this::run));
+    }
+
     /** Invalidates the tail, because the log is about to be truncated. */
     public void dropTail() {
         tail = null;
@@ -76,6 +133,7 @@ public final class SyncTask {
         for (AppendFile file : files) {
             file.sync();
         }
+        addition.run();
         if (epochs != null) {
             // Replacing the checkpoint syncs the directory as well.
             Checkpoint.write(disk, directory.resolve(LogFiles.LEADER_EPOCHS), epochs.toLines());

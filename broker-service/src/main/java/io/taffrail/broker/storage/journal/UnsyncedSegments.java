@@ -82,6 +82,15 @@ final class UnsyncedSegments {
         return all.isEmpty() ? otherwise : all.getFirst().sequence;
     }
 
+    /** The bytes that have arrived for segments since their pieces became due. */
+    synchronized long overdueBytes() {
+        long bytes = 0;
+        for (Backlog each : pieces) {
+            bytes += each.bytes - pieceBytes;
+        }
+        return bytes;
+    }
+
     synchronized boolean hasDue() {
         return !pieces.isEmpty() || !all.isEmpty() && turnOfOldest() <= position;
     }

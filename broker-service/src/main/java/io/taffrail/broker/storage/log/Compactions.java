@@ -8,8 +8,10 @@ import io.taffrail.broker.storage.compact.KeptRecords.Tombstones;
 import io.taffrail.broker.storage.compact.LogCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction.Ready;
 import io.taffrail.broker.storage.compact.RetryableBatches;
+import io.taffrail.broker.storage.compact.SegmentSwap;
 import io.taffrail.broker.storage.read.AbortedBatches;
 import io.taffrail.broker.storage.read.Compacted;
+import io.taffrail.broker.storage.scheduler.DiskWork;
 import io.taffrail.broker.storage.segment.RetiredSegments;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.DiskFullException;
@@ -79,7 +81,7 @@ public final class Compactions {
 
     /** The inactive segments that are completely durable. */
     private List<ClosedSegment> closed() throws IOException {
-        state.finishChange();
+        finish(state::finishOverdueChange);
         var closed = new ArrayList<ClosedSegment>();
         for (int i = 0; i + 1 < state.segments.size(); i++) {
             Segment segment = state.segments.get(i);
@@ -112,6 +114,8 @@ public final class Compactions {
             CompactionLimits limits,
             long nowMs)
             throws IOException {
+        // The output would have the temporary names of an unfinished swap.
+        finish(state::finishChange);
         List<ClosedSegment> closed = closed();
         closed.removeIf(each -> each.baseOffset() >= dirty.toOffset());
 
@@ -143,25 +147,32 @@ public final class Compactions {
     }
 
     /**
-     * Swaps in the compaction's finished segment.
+     * Swaps in the compaction's finished segment, or does the next step of that swap.
      *
      * @return false if the log has changed in the meantime, so that the compaction must be closed
      */
     public boolean replace(LogCompaction compaction, long nowMs) throws IOException {
+        if (compaction.isCancelled()) {
+            return false;
+        }
+        if (compaction.swap() instanceof SegmentSwap swap) {
+            finish(swap::advance);
+            return true;
+        }
         Ready ready = compaction.ready();
-        if (ready == null || compaction.isCancelled()) {
+        if (ready == null) {
             return false;
         }
         long oldBytes = ready.old().stream().mapToLong(Segment::sizeBytes).sum();
-        if (!orFail(
-                () ->
-                        replacement.replace(
-                                ready.old(), ready.endOffset(), ready.replacement(), nowMs))) {
-            return false;
-        }
-        compaction.saved(oldBytes - ready.replacement().sizeBytes());
-        publish.run();
-        return true;
+        return orFail(() -> {
+            SegmentSwap swap =
+                    replacement.begin(ready.old(), ready.endOffset(), ready.replacement(), nowMs);
+            if (swap != null) {
+                compaction.onSwapped(swap, oldBytes - ready.replacement().sizeBytes());
+                publish.run();
+            }
+            return swap != null;
+        });
     }
 
     /**
@@ -202,7 +213,7 @@ public final class Compactions {
 
     /** Starts rewriting that segment; null if it no longer exists. */
     public @Nullable SegmentRewrite rewrite(Inspection part) throws IOException {
-        state.finishChange();
+        finish(state::finishChange);
         return SegmentRewrite.begin(state, replacement, part);
     }
 
@@ -242,14 +253,14 @@ public final class Compactions {
         return true;
     }
 
-    private interface Replacing {
-        boolean replace() throws IOException;
+    private void finish(DiskWork.Action steps) throws IOException {
+        orFail(DiskWork.of(steps));
     }
 
     /** A partially completed replacement takes the log offline; the next start finishes it. */
-    private boolean orFail(Replacing work) throws IOException {
+    private boolean orFail(DiskWork<Boolean> work) throws IOException {
         try {
-            return work.replace();
+            return work.call();
         } catch (DiskFullException e) {
             throw e;
         } catch (IOException e) {

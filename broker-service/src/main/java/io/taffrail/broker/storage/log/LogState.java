@@ -32,6 +32,7 @@ final class LogState {
     final ArrayList<Segment> segments = new ArrayList<>();
     final ProducerStates producers;
     final TailCopy tailCopy = new TailCopy();
+    final StartSnapshot startSnapshot = new StartSnapshot();
 
     private LogConfig config;
     private LeaderEpochs epochs;
@@ -73,6 +74,11 @@ final class LogState {
     /** The remaining file operations of a truncation or segment swap. They are idempotent. */
     interface Remainder {
         void run() throws IOException;
+
+        /** Whether it proceeds in the background, so that appends and syncs need not finish it. */
+        default boolean isInProgress() {
+            return false;
+        }
     }
 
     private @Nullable Remainder remainder;
@@ -290,6 +296,24 @@ final class LogState {
     void finishWith(Remainder steps) throws IOException {
         remainder = steps;
         finishChange();
+    }
+
+    /**
+     * Like {@link #finishWith}, but leaves the steps to their owner; null when it has done them.
+     */
+    void finishLater(@Nullable Remainder steps) {
+        remainder = steps;
+    }
+
+    boolean hasOverdueChange() {
+        return remainder != null && !remainder.isInProgress();
+    }
+
+    /** Enough for work that neither removes nor replaces a segment. */
+    void finishOverdueChange() throws IOException {
+        if (hasOverdueChange()) {
+            finishChange();
+        }
     }
 
     void finishChange() throws IOException {

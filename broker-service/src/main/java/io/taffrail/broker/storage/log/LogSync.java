@@ -19,6 +19,9 @@ final class LogSync {
     /** Whether the last sync failed on a full disk. */
     boolean lacksSpace;
 
+    /** Whether the log is a follower's that ends before the high watermark. */
+    boolean isCatchingUp;
+
     /** The segments whose files the running task uses. */
     private final List<Segment> pinned = new ArrayList<>();
 
@@ -99,7 +102,7 @@ final class LogSync {
                         isCheckpointCurrent() ? null : checkpoint(),
                         state.endOffset(),
                         tail());
-        if (state.hasUnfinishedChange()) {
+        if (state.hasOverdueChange()) {
             task.rejectForSpace();
         }
         state.tailCopy.clear();
@@ -110,6 +113,10 @@ final class LogSync {
         pinned.addAll(state.unsyncedSealed);
         pinned.add(pendingSegment);
         pinned.forEach(Segment::pin);
+        task.describe(List.copyOf(pinned), isCatchingUp);
+        if (hasNewStart() && state.config().tier() != null) {
+            task.add(state.startSnapshot.earlySync(state));
+        }
         state.onSyncStarted();
         truncatedAtOffset = Long.MAX_VALUE;
         running = task;

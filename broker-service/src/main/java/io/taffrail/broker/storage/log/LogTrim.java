@@ -212,7 +212,7 @@ final class LogTrim {
             count++;
         }
         if (count > 0 && state.config().tier() != null) {
-            StartSnapshot.makeDurable(state, count);
+            state.startSnapshot.makeDurable(state, count);
         }
         for (int i = 0; i < count; i++) {
             Segment oldest = state.segments.removeFirst();

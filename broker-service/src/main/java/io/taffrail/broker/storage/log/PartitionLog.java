@@ -149,7 +149,7 @@ public final class PartitionLog {
     public AppendResult[] appendAll(List<AppendRequest> requests, int leaderEpoch, long nowMs) {
         if (failure == null) {
             try {
-                state.finishChange();
+                state.finishOverdueChange();
                 state.touch();
                 AppendResult[] results =
                         state.config().isCopy()
@@ -177,9 +177,12 @@ public final class PartitionLog {
     public AppendResult appendAsFollower(ByteBuffer batches, long nowMs) {
         if (failure == null) {
             try {
-                state.finishChange();
+                state.finishOverdueChange();
                 state.touch();
                 long firstOffset = appender.firstOffsetAcrossStart(batches);
+                if (firstOffset >= 0) {
+                    state.finishChange();
+                }
                 AppendResult result =
                         firstOffset < 0
                                 ? appender.appendAsFollower(batches, nowMs)
@@ -200,8 +203,14 @@ public final class PartitionLog {
 
     /** Starts a leader epoch at the log end offset, whether or not a record is written in it. */
     public void beginEpoch(int leaderEpoch) {
+        sync.isCatchingUp = false;
         state.addEpoch(leaderEpoch, state.endOffset());
         publish();
+    }
+
+    /** While a follower is behind, its large syncs take turns with other background work. */
+    public void setCatchingUp(boolean isBehind) {
+        sync.isCatchingUp = isBehind;
     }
 
     /** Whether any data is not durable yet. */
@@ -223,7 +232,7 @@ public final class PartitionLog {
         if (!isDirty()) {
             return null;
         }
-        if (state.hasUnfinishedChange()) {
+        if (state.hasOverdueChange()) {
             attempt(this::finishChange);
         }
         return failure == null ? sync.begin() : null;
@@ -511,7 +520,7 @@ public final class PartitionLog {
     }
 
     private void finishChange() throws IOException {
-        if (state.hasUnfinishedChange()) {
+        if (state.hasOverdueChange()) {
             try {
                 state.finishChange();
             } finally {

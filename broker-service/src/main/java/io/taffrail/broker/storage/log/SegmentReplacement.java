@@ -2,6 +2,7 @@ package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.compact.NewSegment;
+import io.taffrail.broker.storage.compact.SegmentSwap;
 import io.taffrail.broker.storage.segment.RetiredSegments;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.Disk;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces segments with the segment that was rewritten from them.
@@ -39,6 +41,21 @@ final class SegmentReplacement {
      */
     boolean replace(List<Segment> old, long endOffset, NewSegment replacement, long nowMs)
             throws IOException {
+        if (begin(old, endOffset, replacement, nowMs) == null) {
+            return false;
+        }
+        try {
+            state.finishChange();
+        } catch (DiskFullException e) {
+            // The new segment is served under its temporary names until there is space.
+        }
+        return true;
+    }
+
+    /** Like {@link #replace}, but leaves the steps after the commit point to the caller. */
+    @Nullable SegmentSwap begin(
+            List<Segment> old, long endOffset, NewSegment replacement, long nowMs)
+            throws IOException {
         state.finishChange();
         int slot = state.segments.indexOf(old.getFirst());
         boolean isThere =
@@ -46,39 +63,100 @@ final class SegmentReplacement {
                         && slot + old.size() < state.segments.size()
                         && state.segments.subList(slot, slot + old.size()).equals(old);
         if (!isThere) {
-            return false;
+            return null;
         }
         long baseOffset = replacement.baseOffset();
         Path directory = state.directory;
         Path covering = directory.resolve(LogFiles.covering(baseOffset, endOffset));
-        state.disk.rename(replacement.pathOf(LogFiles.LOG), covering);
         Segment segment = replacement.adoptAt(covering);
-        var left = new ArrayDeque<>(old);
+        if (segment == null) {
+            return null;
+        }
+        var swap = new Swap(new ArrayDeque<>(old), segment, nowMs);
         state.segments.subList(slot, slot + old.size()).clear();
         state.segments.add(slot, segment);
         state.markDirectoryDirty();
         state.touch();
-        try {
-            state.finishWith(() -> finishSwap(left, segment, nowMs));
-        } catch (DiskFullException e) {
-            // The new segment is served under its temporary names until there is space.
-        }
-        return true;
+        state.finishLater(swap);
+        return swap;
     }
 
-    private void finishSwap(Queue<Segment> old, Segment segment, long nowMs) throws IOException {
-        state.disk.syncDirectory(state.directory);
-        while (!old.isEmpty()) {
-            Segment each = old.remove();
-            retired.add(each, state.config().fileDeleteDelayMs(), nowMs);
-            if (each.baseOffset() > segment.baseOffset()) {
-                // No segment begins there any more.
-                state.disk.delete(each.pathOf(LogFiles.SNAPSHOT));
+    /**
+     * Any change of the log's segments takes the remaining steps over, and runs them on the loop.
+     */
+    private final class Swap implements SegmentSwap, LogState.Remainder {
+        private final Queue<Segment> old;
+        private final Segment segment;
+        private final long nowMs;
+        private volatile boolean isInProgress = true;
+        private volatile @Nullable IOException failure;
+
+        Swap(Queue<Segment> old, Segment segment, long nowMs) {
+            this.old = old;
+            this.segment = segment;
+            this.nowMs = nowMs;
+        }
+
+        @Override
+        public boolean isInProgress() {
+            return isInProgress;
+        }
+
+        @Override
+        public void abandon() {
+            isInProgress = false;
+        }
+
+        /** Synchronized, because only one of two simultaneous syncs would learn of a failure. */
+        @Override
+        public synchronized void sync() throws IOException {
+            IOException earlier = failure;
+            if (earlier != null) {
+                throw new IOException("cannot sync " + state.directory, earlier);
+            }
+            try {
+                state.disk.syncDirectory(state.directory);
+            } catch (IOException e) {
+                failure = e instanceof DiskFullException ? null : e;
+                throw e;
             }
         }
-        state.disk.syncDirectory(state.directory);
-        segment.renameToRegularNames();
-        state.markDirectoryDirty();
+
+        @Override
+        public void advance() throws IOException {
+            if (isInProgress && !old.isEmpty()) {
+                retire();
+            } else if (isInProgress) {
+                rename();
+                isInProgress = false;
+                state.finishLater(null);
+            }
+        }
+
+        @Override
+        public void run() throws IOException {
+            isInProgress = false;
+            sync();
+            retire();
+            sync();
+            rename();
+        }
+
+        private void retire() throws IOException {
+            while (!old.isEmpty()) {
+                Segment each = old.remove();
+                retired.add(each, state.config().fileDeleteDelayMs(), nowMs);
+                if (each.baseOffset() > segment.baseOffset()) {
+                    // No segment begins there any more.
+                    state.disk.delete(each.pathOf(LogFiles.SNAPSHOT));
+                }
+            }
+        }
+
+        private void rename() throws IOException {
+            segment.renameToRegularNames();
+            state.markDirectoryDirty();
+        }
     }
 
     /** Completes a replacement that a crash interrupted. Call before listing the segments. */

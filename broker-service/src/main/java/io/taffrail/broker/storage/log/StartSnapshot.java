@@ -5,12 +5,15 @@ import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.producer.ProducerSnapshot;
 import io.taffrail.broker.storage.producer.ProducerStates;
+import io.taffrail.broker.storage.scheduler.DiskWork;
 import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.Segment;
+import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.memory.SharedPool;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,23 +25,54 @@ import org.slf4j.LoggerFactory;
 final class StartSnapshot {
     private static final Logger LOG = LoggerFactory.getLogger(StartSnapshot.class);
 
-    private StartSnapshot() {}
+    private volatile @Nullable Synced synced;
+
+    /** A truncation, which can rewrite the file, begins a new generation. */
+    private record Synced(Path path, int generation) {}
+
+    /**
+     * The work of {@link #makeDurable} for the log start offset, to run beforehand on any thread.
+     */
+    DiskWork.Action earlySync(LogState state) {
+        int slot = 0;
+        while (slot + 1 < state.segments.size()
+                && state.segments.get(slot + 1).baseOffset() <= state.logStartOffset()) {
+            slot++;
+        }
+        var next = new Synced(pathOf(state, slot), state.generation.get());
+        return () -> {
+            if (!next.equals(synced) && isIntact(state.disk, next.path)) {
+                sync(state.disk, next.path);
+                synced = next;
+            }
+        };
+    }
+
+    private static boolean isIntact(Disk disk, Path path) throws IOException {
+        return disk.exists(path) && ProducerSnapshot.isIntact(Checkpoint.readAll(disk, path));
+    }
+
+    private static void sync(Disk disk, Path path) throws IOException {
+        try (var opened = disk.open(path)) {
+            opened.sync();
+        }
+    }
 
     /**
      * @param slot the index of the segment that becomes the first
      */
-    static void makeDurable(LogState state, int slot) throws IOException {
+    void makeDurable(LogState state, int slot) throws IOException {
         Path path = pathOf(state, slot);
+        if (new Synced(path, state.generation.get()).equals(synced)) {
+            return;
+        }
         try {
-            if (!state.disk.exists(path)
-                    || !ProducerSnapshot.isIntact(Checkpoint.readAll(state.disk, path))) {
+            if (!isIntact(state.disk, path)) {
                 // A crash or a full disk has lost the one that was written at the roll.
                 ProducerSnapshot.write(state.disk, path, replay(state, slot));
                 state.disk.syncDirectory(state.directory);
             }
-            try (var file = state.disk.open(path)) {
-                file.sync();
-            }
+            sync(state.disk, path);
         } catch (DiskFullException | DamagedLogException e) {
             // Removing the segments is the remedy for both.
             LOG.warn("cannot write {}: {}", path, e.getMessage());

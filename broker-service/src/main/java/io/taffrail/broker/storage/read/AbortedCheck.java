@@ -3,6 +3,8 @@ package io.taffrail.broker.storage.read;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.ColdReads;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.Segment;
@@ -67,6 +69,10 @@ public final class AbortedCheck {
         long from = Math.max(fromOffset, Math.max(view.logStartOffset(), cleanOffset(view)));
         if (from >= toOffset || verified.unverifiedFrom(from, toOffset) >= toOffset) {
             return null;
+        }
+        if (ColdReads.mustNotWait()) {
+            // The scan has no limit.
+            throw new ColdReadException();
         }
         var ended = new ArrayList<Ended>();
         long decidedUpTo = scan(view, from, toOffset, ended);

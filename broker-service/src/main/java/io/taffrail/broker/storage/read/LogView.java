@@ -4,6 +4,9 @@ import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.ReadResult.OutOfRange;
+import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.ColdReads;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.broker.storage.segment.AbortedIndex;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.broker.storage.segment.BatchScanner;
@@ -22,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  * removed them from newer views.
  */
 public final class LogView implements ReadableLog {
+
+    /** A consumer within this distance of the end is live. */
+    private static final int TAIL_BYTES = 256 << 10;
+
+    /** Verifying more than this would delay an event loop. */
+    private static final int QUICK_VERIFY_BYTES = 64 << 10;
 
     private final long logStartOffset;
     private final long endOffset;
@@ -93,6 +102,20 @@ public final class LogView implements ReadableLog {
 
     public int segmentCount() {
         return segments.length;
+    }
+
+    public ColdReads coldReads() {
+        return segments[0].scheduler().coldReads();
+    }
+
+    /** The activity of a client that reads from that offset, estimated without the disk. */
+    public DiskActivity activityAt(long offset) {
+        long baseOffset = segments[segments.length - 1].baseOffset();
+        boolean isNearEnd =
+                offset >= baseOffset
+                        && (double) activeSizeBytes * (endOffset - offset)
+                                <= (double) TAIL_BYTES * (endOffset - baseOffset);
+        return isNearEnd ? DiskActivity.TAIL_READ : DiskActivity.READ;
     }
 
     /** The total size of all segments. */
@@ -324,9 +347,13 @@ public final class LogView implements ReadableLog {
      */
     private static long verifiedEnd(Segment segment, long position, boolean isExpected, long end)
             throws IOException {
+        segment.prepare(position, end - position);
         long from = segment.verified().unverifiedFrom(position, end);
         if (from == end) {
             return end;
+        }
+        if (end - from > QUICK_VERIFY_BYTES && ColdReads.mustNotWait()) {
+            throw new ColdReadException();
         }
         var verifier = new BatchVerifier(segment, from, -1, end);
         while (verifier.next()) {

@@ -13,6 +13,7 @@ import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,9 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
 
     /** The ticks until spare space is returned, or 0 if there is none. Guarded by this. */
     private int ticksUntilTrim;
+
+    /** About the number of bytes at the end of the file that are only in the page cache. */
+    private final AtomicLong dirtyBytes = new AtomicLong();
 
     private static final class Busy {
         final TailChunks chunks;
@@ -168,7 +172,16 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         isSealed = false;
         trimLater();
         drain();
+        appendCached(buffers, count);
+    }
+
+    private void appendCached(ByteBuffer[] buffers, int count) throws IOException {
+        long bytes = 0;
+        for (int i = 0; i < count; i++) {
+            bytes += buffers[i].remaining();
+        }
         file.append(buffers, count);
+        dirtyBytes.addAndGet(bytes);
     }
 
     /** Any append, also one of an earlier run, can leave space beyond the end of the file. */
@@ -202,14 +215,17 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
 
     /** Writes what is only in memory to the page cache, and returns the chunks to the pool. */
     void drain() throws IOException {
-        writeBack(false);
+        writeBack(false, Integer.MAX_VALUE);
     }
 
     /**
      * A direct write costs far less than the page cache, but sends later readers to the disk. It is
      * used only while all readers can be served from the chunks that are kept.
+     *
+     * @param directBytesMax limits a direct write, which then ends with a chunk
      */
-    private synchronized void writeBack(boolean mayBypassCache) throws IOException {
+    private synchronized void writeBack(boolean mayBypassCache, int directBytesMax)
+            throws IOException {
         if (failure != null) {
             throw new IOException("cannot write " + path(), failure);
         }
@@ -232,6 +248,14 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         // An append that finds no room would wait for the disk, and its whole loop with it.
         boolean hasRoom = roomBytes >= 2 * (end - from) && !pool.isShort();
         boolean isDirect = mayBypassCache && now.cachedTicks == 0 && hasRoom;
+        if (isDirect && end - from > directBytesMax) {
+            end =
+                    Math.min(
+                            end,
+                            from
+                                    - from % pool.chunkBytes()
+                                    + Math.max(pool.chunkBytes(), directBytesMax));
+        }
         write(now.chunks, from, end, isDirect);
         synchronized (now.chunks) {
             now.writtenPosition = end;
@@ -247,10 +271,12 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
                 leases.add(Objects.requireNonNull(chunks.lease(at, end - at)));
             }
             ByteBuffer[] buffers = leases.stream().map(Lease::bytes).toArray(ByteBuffer[]::new);
-            if (isDirect && buffers.length > 1) {
+            if (isDirect
+                    && (buffers.length > 1
+                            || from < end && end % busyFiles().pool().chunkBytes() == 0)) {
                 file.appendUncached(buffers, buffers.length);
             } else {
-                file.append(buffers, buffers.length);
+                appendCached(buffers, buffers.length);
             }
         } catch (IOException e) {
             // Never a DiskFullException, which callers would retry. The journal has the records.
@@ -379,12 +405,58 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
     @Override
     public void sync() throws IOException {
         drain();
+        dirtyBytes.set(0);
         file.sync();
+    }
+
+    /** About the number of bytes that a sync would write now. */
+    long unwrittenBytes() {
+        Busy now = busy;
+        if (now == null) {
+            return dirtyBytes.get();
+        }
+        synchronized (now.chunks) {
+            return dirtyBytes.get()
+                    + (now.chunks.isEmpty() ? 0 : now.chunks.endPosition() - now.writtenPosition);
+        }
+    }
+
+    /** Writes about that many of the {@link #unwrittenBytes} to the disk, but not durably. */
+    void writeOut(int bytes) throws IOException {
+        try {
+            long position;
+            int length;
+            synchronized (this) {
+                if (dirtyBytes.get() == 0) {
+                    writeBack(true, bytes);
+                }
+                long dirty = dirtyBytes.getAndUpdate(all -> Math.max(0, all - bytes));
+                position = dirty == 0 ? 0 : Math.max(0, file.size() - dirty);
+                length = (int) Math.min(dirty, bytes);
+            }
+            if (length > 0 && !file.writeOut(position, length)) {
+                dirtyBytes.set(0);
+            }
+        } catch (IOException e) {
+            if (!file.isObsolete()) {
+                throw e;
+            }
+        }
+    }
+
+    /** See {@link CachedRanges#prepare}. */
+    void prepare(long position, long bytes) throws IOException {
+        Busy now = busy;
+        long fileBytes = now == null ? bytes : Math.min(bytes, now.chunks.bytesBefore(position));
+        if (fileBytes > 0) {
+            file.prepare(position, fileBytes);
+        }
     }
 
     /** See {@link SegmentFile#syncJournaled}. */
     void syncJournaled() throws IOException {
-        writeBack(true);
+        writeBack(true, Integer.MAX_VALUE);
+        dirtyBytes.set(0);
         file.syncJournaled();
     }
 

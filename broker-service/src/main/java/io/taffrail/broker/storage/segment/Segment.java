@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.segment;
 
 import io.taffrail.broker.storage.LogFiles;
+import io.taffrail.broker.storage.scheduler.DiskScheduler;
 import io.taffrail.broker.storage.volume.LogDisk;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.DiskFullException;
@@ -234,6 +235,39 @@ public final class Segment {
     /** Lets the next pieces of that size stay in memory until they are synced. Thread-safe. */
     public void expectPieces(int pieceBytes) throws IOException {
         records.expectPieces(sizeBytes, pieceBytes);
+    }
+
+    public DiskScheduler scheduler() {
+        return disk.volume().scheduler();
+    }
+
+    /** Call before serving these bytes; see {@link CachedRanges#prepare}. */
+    public void prepare(long position, long bytes) throws IOException {
+        records.prepare(position, bytes);
+    }
+
+    /** About the number of bytes that a sync would write now. Thread-safe. */
+    public long unwrittenBytes() {
+        return records.unwrittenBytes();
+    }
+
+    /** Whether a sync would now write clearly more than one step. Thread-safe. */
+    public boolean needsSteps() {
+        return unwrittenBytes() > scheduler().stepBytes() / 4 * 5;
+    }
+
+    /**
+     * Writes in turns until a sync would be a single step. The caller must hold no lock.
+     * Thread-safe.
+     */
+    public void writeOut() throws IOException {
+        // The limit ends it even if appends are faster than the disk.
+        for (long left = 2 * unwrittenBytes(); left > 0 && needsSteps() && !file.isObsolete(); ) {
+            int step = scheduler().stepBytes();
+
+            scheduler().run(step, () -> records.writeOut(step));
+            left -= step;
+        }
     }
 
     /** Makes the records survive the end of the process. */

@@ -31,6 +31,7 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
     private final Path directory;
     private final long baseOffset;
     private final String kind;
+    private final CachedRanges cached;
 
     /** Null while it has its usual name, which saves memory with many segments. */
     private volatile @Nullable Path otherPath;
@@ -65,6 +66,7 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
         this.directory = directory;
         this.baseOffset = baseOffset;
         this.kind = kind;
+        this.cached = new CachedRanges(this, disk);
         this.exists = exists;
     }
 
@@ -178,6 +180,7 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
             isUnsynced = true;
             if (opened.path().equals(path())) {
                 opened.appendUncached(buffers, count);
+                cached.forgetTail();
             } else {
                 opened.append(buffers, count);
             }
@@ -199,7 +202,35 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
             return 0;
         }
         try {
+            cached.prepare(opened, position, target.remaining());
             return opened.read(target, position);
+        } finally {
+            release();
+        }
+    }
+
+    /** See {@link CachedRanges#prepare}. */
+    void prepare(long position, long bytes) throws IOException {
+        AppendFile opened = use();
+        try {
+            cached.prepare(opened, position, bytes);
+        } finally {
+            release();
+        }
+    }
+
+    /**
+     * Writes a range of the page cache to the disk. False if it has synced the whole file instead.
+     */
+    boolean writeOut(long position, int bytes) throws IOException {
+        use();
+        try {
+            boolean isWritten = disk.writeOut(path(), position, bytes);
+            if (!isWritten) {
+                // A descriptor that is opened later would not report the failure.
+                force();
+            }
+            return isWritten;
         } finally {
             release();
         }

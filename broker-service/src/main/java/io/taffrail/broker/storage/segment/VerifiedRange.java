@@ -1,20 +1,24 @@
 package io.taffrail.broker.storage.segment;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The part of a file or log that is known to be intact, in bytes or offsets. Data written by this
  * run of the broker is trusted; data found on disk is verified before it is first served.
  *
- * <p>Keeps one range, which grows as readers advance. Reads far from it are verified each time.
- * Thread-safe.
+ * <p>Keeps the ranges of the last few readers. Thread-safe.
  */
 public final class VerifiedRange {
 
     private record Range(long from, long to) {}
 
-    private static final Range NOTHING = new Range(0, 0);
+    private static final int RANGES_MAX = 16;
 
     private volatile long foundEnd;
-    private volatile Range verified = NOTHING;
+
+    /** They do not touch each other. The one that grew last is last. */
+    private volatile List<Range> verified = List.of();
 
     /**
      * @param foundEnd the end at the time of opening; later data was written by this run
@@ -29,12 +33,12 @@ public final class VerifiedRange {
         if (from >= found) {
             return end;
         }
-        Range now = verified;
-        boolean isWithin = now.from <= from && from < now.to;
-        if (!isWithin) {
-            return from;
+        for (Range each : verified) {
+            if (each.from <= from && from < each.to) {
+                return each.to >= Math.min(end, found) ? end : each.to;
+            }
         }
-        return now.to >= Math.min(end, found) ? end : now.to;
+        return from;
     }
 
     /** Marks a range of whole batches as verified. */
@@ -45,18 +49,26 @@ public final class VerifiedRange {
         if (from >= to) {
             return;
         }
-        Range now = verified;
-        if (now.to == now.from) {
-            verified = new Range(from, to);
-        } else if (from <= now.to && to >= now.from) {
-            verified = new Range(Math.min(from, now.from), Math.max(to, now.to));
+        var joined = new Range(from, to);
+        var next = new ArrayList<Range>();
+        for (Range each : verified) {
+            if (from <= each.to && to >= each.from) {
+                joined = new Range(Math.min(joined.from, each.from), Math.max(joined.to, each.to));
+            } else {
+                next.add(each);
+            }
         }
+        next.add(joined);
+        verified = List.copyOf(next.subList(Math.max(0, next.size() - RANGES_MAX), next.size()));
     }
 
     /** Applies a truncation to a batch boundary. Later data is written by this run and trusted. */
     public synchronized void truncate(long end) {
         foundEnd = Math.min(foundEnd, end);
-        Range now = verified;
-        verified = now.from >= end ? NOTHING : new Range(now.from, Math.min(now.to, end));
+        verified =
+                verified.stream()
+                        .filter(each -> each.from < end)
+                        .map(each -> new Range(each.from, Math.min(each.to, end)))
+                        .toList();
     }
 }

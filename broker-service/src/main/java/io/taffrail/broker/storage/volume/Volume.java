@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.volume;
 
+import io.taffrail.broker.storage.scheduler.DiskScheduler;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.disk.DiskFullException;
@@ -18,10 +19,14 @@ import org.jspecify.annotations.Nullable;
  * here after some were released, so callers see a {@link DiskFullException} only when that fails.
  */
 public final class Volume extends ForwardingDisk {
+    /** A turn of deletion frees more than all other activities can write in theirs. */
+    private static final long FREED_STEPS = 4;
+
     private final Path root;
     private final VolumeLimits limits;
     private final BusyFiles busyFiles;
     private volatile FreeSpace space;
+    private volatile DiskScheduler scheduler;
 
     private interface Operation<T> {
         T run() throws IOException;
@@ -36,14 +41,18 @@ public final class Volume extends ForwardingDisk {
         this.root = directory;
         this.space = new FreeSpace(disk, directory, limits);
         this.limits = limits;
+        this.scheduler = new DiskScheduler(limits.scheduling());
         this.busyFiles = new BusyFiles(disk, directory, limits.tails());
     }
 
-    /** Uses the other directory's {@link FreeSpace} if both are on one file system. */
+    /**
+     * Uses the other directory's {@link FreeSpace} and scheduler if both are on one file system.
+     */
     public void shareSpaceWith(Volume other) {
         if (space != other.space && disk.isSameVolume(root, other.root)) {
             other.space.absorb(space);
             space = other.space;
+            scheduler = other.scheduler;
         }
     }
 
@@ -57,6 +66,27 @@ public final class Volume extends ForwardingDisk {
 
     public FreeSpace space() {
         return space;
+    }
+
+    public DiskScheduler scheduler() {
+        return scheduler;
+    }
+
+    @Override
+    public long shrink(AppendFile deleted, long sizeBytes) throws IOException {
+        long bytes =
+                Math.min(
+                        sizeBytes - DELETION_STEP_BYTES,
+                        Math.max(DELETION_STEP_BYTES, FREED_STEPS * scheduler.stepBytes()));
+        return scheduler.call(
+                bytes,
+                () -> {
+                    long left = sizeBytes;
+                    while (left > sizeBytes - bytes) {
+                        left = disk.shrink(deleted, left);
+                    }
+                    return left;
+                });
     }
 
     public OpenFiles openFiles() {

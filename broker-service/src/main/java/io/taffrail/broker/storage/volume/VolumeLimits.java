@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.volume;
 
+import io.taffrail.broker.storage.scheduler.Scheduling;
 import java.util.concurrent.Executor;
 
 /**
@@ -15,9 +16,20 @@ public record VolumeLimits(
         long reserveBytes,
         OpenFiles openFiles,
         Executor deletions,
-        TailPool tails) {
+        TailPool tails,
+        Scheduling scheduling) {
     /** Derives the value from the size of the disk. */
     public static final long BY_SIZE = -1;
+
+    /** Without threads for cold reads. */
+    public VolumeLimits(
+            long freeBytesMin,
+            long reserveBytes,
+            OpenFiles openFiles,
+            Executor deletions,
+            TailPool tails) {
+        this(freeBytesMin, reserveBytes, openFiles, deletions, tails, Scheduling.ON_CALLER);
+    }
 
     /** Without memory for tails. */
     public VolumeLimits(

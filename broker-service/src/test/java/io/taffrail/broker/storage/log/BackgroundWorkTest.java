@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.broker.storage.CompactionRules;
 import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.WatchedDisk;
 import io.taffrail.broker.storage.compact.LogCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction.Next;
@@ -120,6 +121,55 @@ class BackgroundWorkTest {
         finish(log, compaction);
 
         assertThat(records(log)).hasSize(2);
+    }
+
+    @Test
+    void outputThatAStoppingCompactorHasDroppedIsNotSwappedIn() throws IOException {
+        LogCompaction compaction = begin(log, LIMITS, NOW_MS);
+        while (compaction.step() != Next.REPLACE) {
+            // Up to its first new segment.
+        }
+        compaction.ready().replacement().drop();
+
+        assertThat(log.compactions().replace(compaction, NOW_MS)).isFalse();
+        assertThat(log.failure()).isNull();
+        assertThat(records(log)).hasSize(6);
+    }
+
+    @Test
+    void theLoopSyncsNothingDuringASwap() throws IOException {
+        try (LogCompaction compaction = begin(log, LIMITS, NOW_MS)) {
+            for (Next next = compaction.step(); next != Next.END; next = compaction.step()) {
+                disk.forgetChanges();
+                assertThat(next == Next.STEP || log.compactions().replace(compaction, NOW_MS))
+                        .isTrue();
+                at.append(batch(1));
+                log.tidy(Long.MAX_VALUE, NOW_MS);
+                assertThat(disk.changes()).noneMatch(change -> change.startsWith("sync"));
+                at.sync();
+            }
+        }
+        assertThat(records(log)).filteredOn(each -> each.startsWith("bolts")).hasSize(2);
+        assertThat(disk.list(at.directory)).noneMatch(name -> name.endsWith(LogFiles.COVERING));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theLogFinishesASwapThatItsCompactionHasLeft(int steps) throws IOException {
+        try (LogCompaction compaction = begin(log, LIMITS, NOW_MS)) {
+            for (int done = 0; done < steps; ) {
+                if (compaction.step() == Next.REPLACE
+                        && log.compactions().replace(compaction, NOW_MS)) {
+                    done++;
+                }
+            }
+        }
+        assertThat(disk.list(at.directory)).anyMatch(name -> name.endsWith(LogFiles.COVERING));
+
+        log.tidy(Long.MAX_VALUE, NOW_MS);
+
+        assertThat(disk.list(at.directory)).noneMatch(name -> name.endsWith(LogFiles.COVERING));
+        assertThat(records(log)).hasSize(5);
     }
 
     @Test

@@ -49,4 +49,14 @@ class VerifiedRangeTest {
 
         assertThat(proven.unverifiedFrom(0, 400)).isZero();
     }
+
+    @Test
+    void twoReadersKeepTheirRangesUntilTheyMeet() {
+        proven.add(0, 200);
+        proven.add(600, 800);
+        assertThat(proven.unverifiedFrom(100, 900)).isEqualTo(200);
+        assertThat(proven.unverifiedFrom(600, 900)).isEqualTo(800);
+        proven.add(200, 600);
+        assertThat(proven.unverifiedFrom(100, 900)).isEqualTo(800);
+    }
 }

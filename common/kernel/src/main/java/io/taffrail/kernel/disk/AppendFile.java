@@ -18,9 +18,9 @@ public interface AppendFile extends ReadableFile, Closeable {
     }
 
     /**
-     * Appends all remaining bytes of the first {@code count} buffers, in one system call where
-     * possible. After a failure, some bytes may have been written; the caller must truncate to the
-     * last known good size.
+     * Appends all remaining bytes of the first {@code count} buffers, in few system calls. After a
+     * failure, some bytes may have been written; the caller must truncate to the last known good
+     * size.
      *
      * @throws DiskFullException if there is no space; the file is otherwise healthy
      */

@@ -54,13 +54,20 @@ public interface Disk {
         }
         try (AppendFile opened = open(file)) {
             delete(file);
-            for (long steps = (bytes - 1) / DELETION_STEP_BYTES; steps > 0; steps--) {
-                opened.truncate(steps * DELETION_STEP_BYTES);
+            while (bytes > DELETION_STEP_BYTES) {
+                bytes = shrink(opened, bytes);
             }
         } catch (IOException e) {
             // Opening or truncating can need descriptors or space that a plain deletion does not.
             delete(file);
         }
+    }
+
+    /** One step of {@link #deleteGradually}, which returns the new size. */
+    default long shrink(AppendFile deleted, long sizeBytes) throws IOException {
+        long left = (sizeBytes - 1) / DELETION_STEP_BYTES * DELETION_STEP_BYTES;
+        deleted.truncate(left);
+        return left;
     }
 
     /** Renames a file or directory, atomically replacing any file of that name. */
@@ -111,6 +118,26 @@ public interface Disk {
 
     /** Returns the space beyond the end of a file, which must not be written meanwhile. */
     default void releasePreallocated(Path file) {}
+
+    /** How many of these bytes, from the first on, are known to be readable without the disk. */
+    default long cachedBytes(Path file, long position, int bytes) {
+        return bytes;
+    }
+
+    /** Reads exactly these bytes into the page cache. After false, an ordinary read must do it. */
+    default boolean load(Path file, long position, int bytes) {
+        return false;
+    }
+
+    /**
+     * Writes these bytes from the page cache to the disk, so that a later sync has less to do.
+     *
+     * @return false if that is not supported or has failed, which a descriptor that was open
+     *     meanwhile reports at its next sync
+     */
+    default boolean writeOut(Path file, long position, int bytes) {
+        return false;
+    }
 
     /** The operating system's file system. */
     static Disk real() {

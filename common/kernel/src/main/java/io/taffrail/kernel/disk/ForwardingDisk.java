@@ -76,4 +76,24 @@ public abstract class ForwardingDisk implements Disk {
     public long totalBytes(Path path) throws IOException {
         return disk.totalBytes(path);
     }
+
+    @Override
+    public long cachedBytes(Path file, long position, int bytes) {
+        return disk.cachedBytes(file, position, bytes);
+    }
+
+    @Override
+    public boolean load(Path file, long position, int bytes) {
+        return disk.load(file, position, bytes);
+    }
+
+    @Override
+    public boolean writeOut(Path file, long position, int bytes) {
+        return disk.writeOut(file, position, bytes);
+    }
+
+    @Override
+    public long shrink(AppendFile deleted, long sizeBytes) throws IOException {
+        return disk.shrink(deleted, sizeBytes);
+    }
 }

@@ -162,4 +162,19 @@ final class RealDisk implements Disk {
     public long totalBytes(Path path) {
         return path.toFile().getTotalSpace();
     }
+
+    @Override
+    public long cachedBytes(Path file, long position, int bytes) {
+        return PageCache.cachedBytes(file, position, bytes);
+    }
+
+    @Override
+    public boolean load(Path file, long position, int bytes) {
+        return PageCache.load(file, position, bytes);
+    }
+
+    @Override
+    public boolean writeOut(Path file, long position, int bytes) {
+        return PageCache.writeOut(file, position, bytes);
+    }
 }

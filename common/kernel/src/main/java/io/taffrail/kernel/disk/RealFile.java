@@ -16,6 +16,11 @@ final class RealFile implements AppendFile {
 
     private static final int CREATION_BYTES_MAX = 1 << 20;
 
+    /**
+     * Linux caches one write in units of up to its size, and writes each unit to the disk at once.
+     */
+    private static final int WRITE_BYTES_MAX = 256 << 10;
+
     private final Path path;
     private final FileChannel channel;
     private final SharedChannel shared;
@@ -51,13 +56,29 @@ final class RealFile implements AppendFile {
             int first = 0;
             while (first < count) {
                 if (buffers[first].hasRemaining()) {
-                    channel.write(buffers, first, count - first);
+                    writeSome(buffers, first, count);
                 } else {
                     first++;
                 }
             }
         } catch (IOException e) {
             throw translated(e, path);
+        }
+    }
+
+    private void writeSome(ByteBuffer[] buffers, int first, int count) throws IOException {
+        int last = first;
+        int room = WRITE_BYTES_MAX;
+        while (last < count - 1 && buffers[last].remaining() < room) {
+            room -= buffers[last++].remaining();
+        }
+        ByteBuffer cut = buffers[last];
+        int limit = cut.limit();
+        cut.limit(cut.position() + Math.min(room, cut.remaining()));
+        try {
+            channel.write(buffers, first, last - first + 1);
+        } finally {
+            cut.limit(limit);
         }
     }
 

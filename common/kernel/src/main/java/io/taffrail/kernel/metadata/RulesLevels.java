@@ -133,6 +133,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, brokers declare a file system that ignores letter case. */
     public static final short LETTER_CASE = 10;
 
+    /** From this level on, gateways ask brokers what uses their disks. */
+    public static final short DISK_ACTIVITIES = 10;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

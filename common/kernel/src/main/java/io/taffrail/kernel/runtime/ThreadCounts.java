@@ -17,9 +17,7 @@ public record ThreadCounts(int cores, long heapBytes) {
         return Math.clamp(cores / 2, 1, limit());
     }
 
-    /**
-     * Several even on a small machine, so that a read from a slow disk does not delay all others.
-     */
+    /** Several even on a small machine, so that one expensive request does not delay all others. */
     public int networkThreads() {
         return Math.clamp(cores / 2, Math.min(cores, SMALL_HEAP_THREADS), limit());
     }

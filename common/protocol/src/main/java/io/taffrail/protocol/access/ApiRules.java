@@ -191,6 +191,7 @@ final class ApiRules {
         // the history is available to users who may describe the cluster or the topic.
         rules.put(ApiCatalog.HISTORY, ExtensionApiRules::history);
         rules.put(ApiCatalog.BROKER_COUNTERS, clusterOrClose(DESCRIBE));
+        rules.put(ApiCatalog.DISK_ACTIVITIES, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.BROKER_STATS, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.BROKER_COMPACTION, ExtensionApiRules::brokerCompaction);
         rules.put(ApiCatalog.BROKER_TIERING, clusterOrClose(DESCRIBE));

@@ -35,6 +35,9 @@ public enum LanePurpose {
     /** A follower's long polls; one lane for each partition loop. */
     REPLICATION,
 
+    /** The same for the partitions in which the follower is behind. */
+    CATCH_UP,
+
     /** Single reads from another replica, for repairs and schemas. */
     PEER_READ,
 

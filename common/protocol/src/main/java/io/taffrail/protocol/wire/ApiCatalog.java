@@ -25,6 +25,9 @@ public final class ApiCatalog {
     /** A gateway reads the JVM and request statistics of a broker. */
     public static final short BROKER_STATS = 20_022;
 
+    /** What has used a broker's disks. */
+    public static final short DISK_ACTIVITIES = 20_023;
+
     /** Entries of the cluster's history, from a controller. */
     public static final short HISTORY = 20_002;
 
@@ -128,6 +131,12 @@ public final class ApiCatalog {
                 BrokerCountersRequest.class,
                 BrokerCountersResponse.class);
         add(apis, BROKER_STATS, "BrokerStats", BrokerStatsRequest.class, BrokerStatsResponse.class);
+        add(
+                apis,
+                DISK_ACTIVITIES,
+                "DiskActivities",
+                DiskActivitiesRequest.class,
+                DiskActivitiesResponse.class);
         add(apis, HISTORY, "History", HistoryRequest.class, HistoryResponse.class);
         add(
                 apis,

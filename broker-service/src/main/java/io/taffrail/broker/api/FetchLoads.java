@@ -1,0 +1,77 @@
+package io.taffrail.broker.api;
+
+import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.ColdReads;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
+import io.taffrail.broker.storage.scheduler.DiskWork;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The reads of one fetch that wait for the disk. Confined to the connection's event loop. */
+final class FetchLoads {
+    /** Enough to keep a disk busy. More would only make the loads of other clients wait. */
+    private static final int LOADS_MAX = 8;
+
+    private final Runnable onLoaded;
+    private final List<ColdReads> disks = new ArrayList<>();
+    private final boolean hasSession;
+    private final int responseBytesMax;
+    private int pending;
+    private long pendingBytes;
+
+    /**
+     * @param onLoaded runs on any thread when a load has ended
+     */
+    FetchLoads(boolean hasSession, int responseBytesMax, Runnable onLoaded) {
+        this.hasSession = hasSession;
+        this.responseBytesMax = responseBytesMax;
+        this.onLoaded = onLoaded;
+    }
+
+    /** Call before the fetch reads its partitions again. */
+    void beginPass() {
+        pending = 0;
+        pendingBytes = 0;
+    }
+
+    boolean isWaiting() {
+        return pending > 0;
+    }
+
+    /** What to load of a partition. The next pass may have more room for it than this one. */
+    int bytesFor(int partitionBytesMax) {
+        return Math.clamp(partitionBytesMax, 0, responseBytesMax);
+    }
+
+    /** See {@link ColdReads#attempt}. */
+    <T> T attempt(
+            ColdReads disk,
+            Object key,
+            int bytes,
+            DiskActivity activity,
+            DiskWork<T> read,
+            DiskWork<?> load)
+            throws IOException {
+        // Only a session rotates its partitions. Without one, the later ones would starve.
+        if (pending >= LOADS_MAX
+                && (hasSession || pendingBytes >= responseBytesMax)
+                && !activity.isLive()) {
+            throw new ColdReadException();
+        }
+        try {
+            return disk.attempt(key, activity, read, load, onLoaded);
+        } catch (ColdReadException e) {
+            pending++;
+            pendingBytes += bytes;
+            if (!disks.contains(disk)) {
+                disks.add(disk);
+            }
+            throw e;
+        }
+    }
+
+    void close() {
+        disks.forEach(each -> each.cancel(onLoaded));
+    }
+}

@@ -1,0 +1,125 @@
+package io.taffrail.broker.storage.scheduler;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets event loops read without waiting for the disk. A read that needs the disk is run by a
+ * worker, only to fill the caches. The loop then repeats it on the current log, so no result is
+ * outdated. That second read is unrestricted, and so ends even where the caches cannot be
+ * inspected. Thread-safe.
+ */
+public final class ColdReads {
+    private static final ScopedValue<Boolean> CACHED_ONLY = ScopedValue.newInstance();
+    private static final long LOADED_NS = 2_000_000_000L;
+
+    private final Scheduling scheduling;
+    private final Map<DiskActivity, Executor> workers = new ConcurrentHashMap<>();
+
+    // Guarded by this.
+    private final Map<Load, Set<Runnable>> loading = new HashMap<>();
+    private final LinkedHashMap<Load, Long> loadedNs = new LinkedHashMap<>();
+
+    /** A live read never waits for the same read of another activity. */
+    private record Load(Object key, DiskActivity activity) {}
+
+    ColdReads(Scheduling scheduling) {
+        this.scheduling = scheduling;
+    }
+
+    /** Whether this thread must throw a {@link ColdReadException} instead of waiting. */
+    public static boolean mustNotWait() {
+        return CACHED_ONLY.isBound();
+    }
+
+    /**
+     * Returns the result of the read, unless that needs the disk.
+     *
+     * @param key equal for reads that can share a load
+     * @param load reads at least the same bytes, on any thread
+     * @param wake runs once on any thread when the load has ended, whatever its outcome
+     * @throws ColdReadException if the read must be repeated then
+     */
+    public <T extends @Nullable Object> T attempt(
+            Object key, DiskActivity activity, DiskWork<T> read, DiskWork<?> load, Runnable wake)
+            throws IOException {
+        Function<DiskActivity, Executor> readers = scheduling.readers();
+        if (readers == null) {
+            return read.call();
+        }
+        var wanted = new Load(key, activity);
+        if (!activity.isLive() && join(wanted, wake)) {
+            throw new ColdReadException();
+        }
+        try {
+            return ifCached(read);
+        } catch (ColdReadException e) {
+            if (await(wanted, load, wake, workers.computeIfAbsent(activity, readers))) {
+                throw e;
+            }
+        }
+        return read.call();
+    }
+
+    /** Like {@link #attempt}, but loads nothing. */
+    public <T extends @Nullable Object> T ifCached(DiskWork<T> read) throws IOException {
+        return scheduling.readers() == null
+                ? read.call()
+                : ScopedValue.where(CACHED_ONLY, true).call(read::call);
+    }
+
+    /** False unless it is being loaded. */
+    private synchronized boolean join(Load load, Runnable wake) {
+        Set<Runnable> waiting = loading.get(load);
+        if (waiting != null) {
+            waiting.add(wake);
+        }
+        return waiting != null;
+    }
+
+    /** False if it has just been loaded. */
+    private synchronized boolean await(
+            Load load, DiskWork<?> work, Runnable wake, Executor worker) {
+        long nowNs = scheduling.clock().nanoTime();
+        while (!loadedNs.isEmpty() && nowNs - loadedNs.firstEntry().getValue() > LOADED_NS) {
+            loadedNs.pollFirstEntry();
+        }
+        if (loadedNs.containsKey(load)) {
+            return false;
+        }
+        if (!loading.containsKey(load)) {
+            worker.execute(() -> run(load, work));
+        }
+        loading.computeIfAbsent(load, _ -> new LinkedHashSet<>()).add(wake);
+        return true;
+    }
+
+    private void run(Load load, DiskWork<?> work) {
+        try {
+            var _ = load.activity.call(work);
+        } catch (IOException | RuntimeException e) {
+            // The repeated read meets the same failure, and reports it.
+        } finally {
+            finish(load).forEach(Runnable::run);
+        }
+    }
+
+    private synchronized Set<Runnable> finish(Load load) {
+        loadedNs.put(load, scheduling.clock().nanoTime());
+        return Objects.requireNonNull(loading.remove(load));
+    }
+
+    /** Releases a reader that no longer waits. Its loads continue. */
+    public synchronized void cancel(Runnable wake) {
+        loading.values().forEach(waiting -> waiting.remove(wake));
+    }
+}

@@ -1,0 +1,71 @@
+package io.taffrail.broker.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.ColdReads;
+import io.taffrail.broker.storage.scheduler.DiskActivity;
+import io.taffrail.broker.storage.scheduler.DiskScheduler;
+import io.taffrail.broker.storage.scheduler.Scheduling;
+import io.taffrail.kernel.runtime.Clock;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FetchLoadsTest {
+    private static final int MB = 1 << 20;
+
+    private final List<Runnable> jobs = new ArrayList<>();
+    private final ColdReads disk =
+            new DiskScheduler(new Scheduling(Clock.system(), MB, _ -> jobs::add)).coldReads();
+    private int wakes;
+
+    @ParameterizedTest
+    @CsvSource({"true, 8", "false, 50"})
+    void loadsAreLimitedAndShared(boolean hasSession, int expected) throws IOException {
+        var loads = new FetchLoads(hasSession, 50 * MB, () -> wakes++);
+        assertThat(served(loads, 1_000)).isZero();
+        assertThat(served(loads, 1_000)).isZero();
+        assertThat(jobs).hasSize(expected);
+
+        jobs.forEach(Runnable::run);
+
+        assertThat(wakes).isEqualTo(expected);
+        assertThat(served(loads, expected))
+                .as("although the disk never reports them as cached")
+                .isEqualTo(expected);
+        assertThat(loads.isWaiting()).isFalse();
+    }
+
+    @Test
+    void aFetchThatHasRespondedIsNotWoken() throws IOException {
+        var loads = new FetchLoads(true, MB, () -> wakes++);
+        assertThat(served(loads, 1)).isZero();
+        loads.close();
+        jobs.getFirst().run();
+        assertThat(wakes).isZero();
+    }
+
+    private int served(FetchLoads loads, int partitions) throws IOException {
+        loads.beginPass();
+        int served = 0;
+        for (int i = 0; i < partitions; i++) {
+            try {
+                served += loads.attempt(disk, i, MB, DiskActivity.READ, this::read, this::read);
+            } catch (ColdReadException e) {
+                assertThat(loads.isWaiting()).isTrue();
+            }
+        }
+        return served;
+    }
+
+    private int read() throws ColdReadException {
+        if (ColdReads.mustNotWait()) {
+            throw new ColdReadException();
+        }
+        return 1;
+    }
+}
