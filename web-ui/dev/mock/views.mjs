@@ -454,7 +454,7 @@ export function valueOf(name, atMs) {
       10
     );
   if (what === "heap_bytes") return Math.round(rate(`heap${id}`, 210e6, atMs));
-  if (what === "produce_ms") return rate(`produce${id}`, 2.4, atMs);
+  if (what?.endsWith("_ms")) return rate(`${what}${id}`, 2.4, atMs);
   if (kind === "broker")
     return Math.round(
       rate(`broker${id}${what}`, what === "records_in" ? 14_000 : what === "bytes_in" ? 6.4e6 : 11.8e6, atMs),

@@ -19,7 +19,7 @@ interface ChartProps {
   isFilled?: boolean;
 }
 
-const SERIES_COLOURS = 5;
+const SERIES_COLOURS = 8;
 const MS_PER_S = 1000;
 
 function colour(name: string): string {

@@ -4,14 +4,14 @@ import { Empty, Fact, Facts, Panel } from "../../design/Panel";
 import { Pending } from "../../design/Pending";
 import { type Column, Table } from "../../design/Table";
 import { bytes, grouped, perSecond } from "../../format/numbers";
-import { duration, milliseconds } from "../../format/times";
+import { duration } from "../../format/times";
 import { type Live, useLive } from "../../live/useLive";
 import styles from "./Brokers.module.css";
+import { latency } from "./latency";
 
 const ROWS_MAX = 6;
 const ROW_PX = 34;
 
-const latency = (ms: number) => (ms < 1 ? `${Number(ms.toFixed(2))} ms` : milliseconds(ms));
 const share = (value: number | null | undefined) => (value == null ? "not measured" : `${value} %`);
 
 const COLUMNS: Column<RequestTimes>[] = [

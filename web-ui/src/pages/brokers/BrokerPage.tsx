@@ -20,6 +20,7 @@ import { BrokerLoad } from "./BrokerLoad";
 import { BrokerPartitions } from "./BrokerPartitions";
 import { brokerSignal, brokerStateWords } from "./brokerSignal";
 import styles from "./Brokers.module.css";
+import { DiskActivity } from "./DiskActivity";
 
 const route = getRouteApi("/brokers/$broker");
 const TICK_MS = 10_000;
@@ -167,6 +168,7 @@ export function BrokerPage() {
           </Panel>
         </div>
         <BrokerLoad id={id} series={series} />
+        <DiskActivity id={id} range={range} />
         <Panel title="Disks" note={plural(disks.length, "directory", "directories")} flush>
           <Table
             label={`Disks of broker ${id}`}

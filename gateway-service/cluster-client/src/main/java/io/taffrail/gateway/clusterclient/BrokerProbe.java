@@ -4,6 +4,7 @@ import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
 import io.taffrail.protocol.wire.BrokerTieringResponse;
+import io.taffrail.protocol.wire.DiskActivitiesResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
 import io.taffrail.protocol.wire.RejectedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
@@ -51,6 +52,9 @@ public interface BrokerProbe {
      * @param includesLogs whether to add the size of each replica
      */
     CompletableFuture<CallResult<BrokerStats>> stats(int brokerId, boolean includesLogs);
+
+    /** What has used the broker's disks. Older brokers do not support this request. */
+    CompletableFuture<CallResult<DiskActivitiesResponse>> diskActivities(int brokerId);
 
     /** Counts, lists, adopts or removes stray logs. A broker of an older release reports none. */
     CompletableFuture<CallResult<StrayLogsResponse>> strays(int brokerId, StrayLogsRequest request);

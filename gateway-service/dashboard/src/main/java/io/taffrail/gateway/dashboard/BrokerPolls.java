@@ -8,6 +8,7 @@ import io.taffrail.gateway.dashboard.ClusterViews.Rates;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
@@ -42,6 +43,7 @@ final class BrokerPolls {
     private final Map<Integer, BrokerTieringResponse> tiering = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> strays = new ConcurrentHashMap<>();
     private final Map<Integer, StatsWindow> stats = new ConcurrentHashMap<>();
+    private final Map<Integer, DiskSample> disks = new ConcurrentHashMap<>();
     private final Set<Integer> inFlight = ConcurrentHashMap.newKeySet();
 
     // Summed again only when a sample has changed.
@@ -65,6 +67,7 @@ final class BrokerPolls {
         compactions.keySet().retainAll(brokers);
         strays.keySet().retainAll(brokers);
         stats.keySet().retainAll(brokers);
+        disks.keySet().retainAll(brokers);
         tiering.keySet().retainAll(brokers);
         // Either implies a broker that supports the request.
         boolean hasTieredTopic =
@@ -78,6 +81,11 @@ final class BrokerPolls {
                 } else {
                     tiering.remove(id);
                 }
+                if (image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.DISK_ACTIVITIES) {
+                    pollDisks(id);
+                } else {
+                    disks.remove(id);
+                }
                 poll(id);
             }
         }
@@ -87,6 +95,22 @@ final class BrokerPolls {
         probe.tiering(id)
                 .thenAccept(response ->
                         response.accept(given -> tiering.put(id, given), _ -> tiering.remove(id)));
+    }
+
+    private void pollDisks(int id) {
+        probe.diskActivities(id)
+                .thenAccept(response ->
+                        response.accept(
+                                given ->
+                                        disks.compute(
+                                                id, (_, before) -> DiskSample.of(before, given)),
+                                _ -> disks.remove(id)));
+    }
+
+    /** Empty if the broker does not report them. */
+    List<DiskSample.Rate> diskRates(int brokerId) {
+        DiskSample sample = disks.get(brokerId);
+        return sample == null ? List.of() : sample.rates();
     }
 
     private void poll(int id) {

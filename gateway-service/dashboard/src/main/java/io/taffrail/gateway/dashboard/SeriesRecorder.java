@@ -36,6 +36,7 @@ final class SeriesRecorder {
                         rates("broker/" + broker.id() + "/", sample.rates());
                     }
                     stats("broker/" + broker.id() + "/", brokers.stats(broker.id()));
+                    brokers.diskRates(broker.id()).forEach(rate -> disk(broker.id(), rate));
                 });
         brokers.topics()
                 .forEach((topic, sample) -> {
@@ -69,6 +70,15 @@ final class SeriesRecorder {
         }
     }
 
+    private void disk(int brokerId, DiskSample.Rate rate) {
+        String prefix = "broker/" + brokerId + "/disk_" + rate.activity();
+        Double waitMs = rate.waitMs();
+        store.offer(prefix + "_bytes", rate.bytesPerS(), waitMs != null, false);
+        if (waitMs != null) {
+            store.offer(prefix + "_wait_ms", waitMs, true, false);
+        }
+    }
+
     void groups(GroupSnapshot snapshot) {
         double worst = 0;
         boolean isKnown = true;
@@ -95,12 +105,15 @@ final class SeriesRecorder {
         }
     }
 
-    /** The series for a request without names: those of the cluster and its brokers. */
+    /**
+     * The series for a request without names: those of the cluster and its brokers, except the
+     * disks.
+     */
     static List<String> clusterSeries(Collection<String> names) {
         List<String> clusterSeries = new ArrayList<>();
         for (String name : names) {
             boolean isTopicOrGroup = name.startsWith("topic/") || name.startsWith("group/");
-            if (!isTopicOrGroup) {
+            if (!isTopicOrGroup && !name.contains("/disk_")) {
                 clusterSeries.add(name);
             }
         }

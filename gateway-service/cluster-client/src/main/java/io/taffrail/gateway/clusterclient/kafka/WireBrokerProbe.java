@@ -24,6 +24,8 @@ import io.taffrail.protocol.wire.BrokerStatsRequest;
 import io.taffrail.protocol.wire.BrokerStatsResponse;
 import io.taffrail.protocol.wire.BrokerTieringRequest;
 import io.taffrail.protocol.wire.BrokerTieringResponse;
+import io.taffrail.protocol.wire.DiskActivitiesRequest;
+import io.taffrail.protocol.wire.DiskActivitiesResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
 import io.taffrail.protocol.wire.PartitionStatusRequest;
 import io.taffrail.protocol.wire.PartitionStatusResponse;
@@ -39,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Queries a broker on a separate connection, so that a slow produce request does not delay it. */
@@ -131,16 +134,22 @@ final class WireBrokerProbe implements BrokerProbe {
 
     @Override
     public CompletableFuture<CallResult<BrokerTieringResponse>> tiering(int brokerId) {
+        return poll(brokerId, new BrokerTieringRequest(), BrokerTieringResponse.class);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<DiskActivitiesResponse>> diskActivities(int brokerId) {
+        return poll(brokerId, new DiskActivitiesRequest(), DiskActivitiesResponse.class);
+    }
+
+    private <T extends ApiMessage> CompletableFuture<CallResult<T>> poll(
+            int brokerId, ApiMessage request, Class<T> responseType) {
         NodeAddress address = addressOf(brokerId);
         if (address == null) {
             return notRegistered(brokerId);
         }
         return requests.send(
-                        address,
-                        LanePurpose.STATISTICS.lane(),
-                        new BrokerTieringRequest(),
-                        TIMEOUT_MS,
-                        BrokerTieringResponse.class)
+                        address, LanePurpose.STATISTICS.lane(), request, TIMEOUT_MS, responseType)
                 .handle((response, failure) ->
                         response == null
                                 ? CallErrors.unreachable(failure, "broker " + brokerId)
