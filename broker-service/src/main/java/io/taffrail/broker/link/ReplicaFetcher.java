@@ -222,7 +222,8 @@ final class ReplicaFetcher {
         if (each == null || target == null || !each.isRequested || !pause(id)) {
             return;
         }
-        if (response instanceof LeaderResponse.Records records) {
+        // A leader that is opening the log reports no high watermark.
+        if (response instanceof LeaderResponse.Records records && records.highWatermark() >= 0) {
             each.highWatermark = records.highWatermark();
             if (records.batches().hasRemaining()) {
                 long lag = each.highWatermark - target.position().fetchOffset();

@@ -181,7 +181,10 @@ public final class LogDirStore implements LogStore {
             creating.add(target);
         }
         try {
-            return recover(target, id, config, loop);
+            // Also during a shutdown, or the next start would take the log for lost.
+            return new Prepared(openChecked(target, id, config, loop), null);
+        } catch (IOException e) {
+            return new Prepared(null, e);
         } finally {
             synchronized (creating) {
                 creating.remove(target);

@@ -54,6 +54,7 @@ class FollowingAnewTest {
         live.begin();
         behind.begin();
 
+        catchUps.getLast().complete(endsAt(behind, -1));
         catchUps.getLast().complete(endsAt(behind, 100));
         responses.getLast().complete(endsAt(live, 0));
         assertThat(rounds.getLast().all()).containsOnlyKeys(live.id());
@@ -62,13 +63,13 @@ class FollowingAnewTest {
         responses.getLast().complete(endsAt(live, 0));
         responses.getLast().complete(endsAt(behind, 100));
         assertThat(rounds.getLast().all()).containsOnlyKeys(live.id(), behind.id());
-        assertThat(catchUps).hasSize(2);
+        assertThat(catchUps).hasSize(3);
 
         for (int i = 0; i < 20; i++) {
             responses.getLast().complete(endsAt(behind, 100));
         }
         assertThat(rounds.getLast().all()).containsOnlyKeys(live.id());
-        assertThat(catchUps).hasSize(3);
+        assertThat(catchUps).hasSize(4);
     }
 
     @Test

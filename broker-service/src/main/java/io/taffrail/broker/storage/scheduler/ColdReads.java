@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ColdReads {
     private static final ScopedValue<Boolean> CACHED_ONLY = ScopedValue.newInstance();
     private static final long LOADED_NS = 2_000_000_000L;
+    private static final int UNCLAIMED_MAX = 4096;
 
     private final Scheduling scheduling;
     private final Map<DiskActivity, Executor> workers = new ConcurrentHashMap<>();
@@ -28,6 +29,11 @@ public final class ColdReads {
     // Guarded by this.
     private final Map<Load, Set<Runnable>> loading = new HashMap<>();
     private final LinkedHashMap<Load, Long> loadedNs = new LinkedHashMap<>();
+
+    /**
+     * Loads whose reader has not returned yet. They do not expire, or a slow client would starve.
+     */
+    private final LinkedHashSet<Load> unclaimed = new LinkedHashSet<>();
 
     /** A live read never waits for the same read of another activity. */
     private record Load(Object key, DiskActivity activity) {}
@@ -79,6 +85,7 @@ public final class ColdReads {
 
     /** False unless it is being loaded. */
     private synchronized boolean join(Load load, Runnable wake) {
+        claim(load);
         Set<Runnable> waiting = loading.get(load);
         if (waiting != null) {
             waiting.add(wake);
@@ -89,10 +96,7 @@ public final class ColdReads {
     /** False if it has just been loaded. */
     private synchronized boolean await(
             Load load, DiskWork<?> work, Runnable wake, Executor worker) {
-        long nowNs = scheduling.clock().nanoTime();
-        while (!loadedNs.isEmpty() && nowNs - loadedNs.firstEntry().getValue() > LOADED_NS) {
-            loadedNs.pollFirstEntry();
-        }
+        claim(load);
         if (loadedNs.containsKey(load)) {
             return false;
         }
@@ -101,6 +105,16 @@ public final class ColdReads {
         }
         loading.computeIfAbsent(load, _ -> new LinkedHashSet<>()).add(wake);
         return true;
+    }
+
+    private void claim(Load load) {
+        long nowNs = scheduling.clock().nanoTime();
+        while (!loadedNs.isEmpty() && nowNs - loadedNs.firstEntry().getValue() > LOADED_NS) {
+            loadedNs.pollFirstEntry();
+        }
+        if (unclaimed.remove(load)) {
+            loadedNs.putLast(load, nowNs);
+        }
     }
 
     private void run(Load load, DiskWork<?> work) {
@@ -114,7 +128,10 @@ public final class ColdReads {
     }
 
     private synchronized Set<Runnable> finish(Load load) {
-        loadedNs.put(load, scheduling.clock().nanoTime());
+        unclaimed.add(load);
+        if (unclaimed.size() > UNCLAIMED_MAX) {
+            unclaimed.removeFirst();
+        }
         return Objects.requireNonNull(loading.remove(load));
     }
 

@@ -78,6 +78,7 @@ final class DiskWindow {
     void onCommitted(long tookNs, long nowNs) {
         if (isIdle(nowNs)) {
             bytes = bytesMin * Math.max(1, bytes / bytesMin / IDLE_FACTOR);
+            commitBytes = bytes;
         }
         fastestCommitNs = Math.min(fastestCommitNs, tookNs);
         committedNs = nowNs;
