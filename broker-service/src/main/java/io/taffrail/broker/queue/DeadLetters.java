@@ -2,7 +2,7 @@ package io.taffrail.broker.queue;
 
 import io.taffrail.broker.queue.state.SharePartition.Archiving;
 import io.taffrail.broker.storage.read.LogView;
-import io.taffrail.broker.storage.read.ReadableLog;
+import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,8 +118,14 @@ final class DeadLetters {
         }
         int bytesMax = configs.topicInt(name, TopicConfigs.MAX_MESSAGE_BYTES);
         var batch = new BatchWriter(Compression.NONE, Math.min(bytesMax, BATCH_BYTES_MAX));
+        var loaded = new CompletableFuture<Void>();
         try {
-            fill(batch, due, bytesMax);
+            fill(batch, due, bytesMax, () -> loaded.complete(null));
+        } catch (ColdReadException e) {
+            if (batch.recordCount() == 0) {
+                var _ = loaded.thenRun(() -> resume(0));
+                return;
+            }
         } catch (NotLoadedException e) {
             if (batch.recordCount() == 0) {
                 e.whenSettled(() -> resume(0));
@@ -154,8 +161,11 @@ final class DeadLetters {
     }
 
     /** Adds as many of the leading records as fit. */
-    private void fill(BatchWriter batch, List<Archiving> due, int bytesMax) throws IOException {
-        ReadableLog log = queue.view().records();
+    private void fill(BatchWriter batch, List<Archiving> due, int bytesMax, Runnable onLoaded)
+            throws IOException {
+        var log =
+                new NonBlockingLog(
+                        queue.partition.id(), queue.view().records(), queue.view().log(), onLoaded);
         var cursor = new BatchCursor(log, log.endOffset());
         boolean copies = queue.state().settings().copiesRecords();
         while (batch.recordCount() < due.size()) {

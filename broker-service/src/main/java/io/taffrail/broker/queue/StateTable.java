@@ -4,6 +4,7 @@ import io.taffrail.broker.partition.Acks;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.PendingAppend;
+import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
@@ -191,7 +192,13 @@ final class StateTable {
         if (view == null || !isCurrent() || !isFullyVisible(view)) {
             return;
         }
-        var cursor = new BatchCursor(view.log(), view.highWatermark());
+        var log =
+                new NonBlockingLog(
+                        partition.id(),
+                        view.log(),
+                        view.log(),
+                        () -> partition.loop().execute(this::read));
+        var cursor = new BatchCursor(log, view.highWatermark());
         nextOffset = Math.max(nextOffset, view.log().logStartOffset());
         try {
             for (long bytes = 0; cursor.moveTo(nextOffset); bytes += cursor.header.sizeInBytes()) {
@@ -205,6 +212,8 @@ final class StateTable {
             }
             isLoaded = true;
             removeDeletedTopics();
+        } catch (ColdReadException e) {
+            isReading = true;
         } catch (IOException | UnreadableMetadata e) {
             unavailableReason = "cannot be read at offset " + nextOffset + ": " + e.getMessage();
             LOG.debug("{} {}", partition.id(), unavailableReason, e);
