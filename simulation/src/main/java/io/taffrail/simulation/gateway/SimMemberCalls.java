@@ -5,24 +5,32 @@ import io.taffrail.gateway.clusterclient.Committer;
 import io.taffrail.gateway.clusterclient.GroupCalls;
 import io.taffrail.gateway.clusterclient.GroupMember;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.simulation.cluster.SimScheduler;
 import io.taffrail.simulation.transaction.SimCoordinator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** One member's requests to its coordinator, which show whether it has kept its session. */
 final class SimMemberCalls implements GroupCalls {
 
     private final GroupCalls groups;
     private final SimScheduler scheduler;
+    private final BooleanSupplier isGatewayFenced;
     private long aliveAtNs = -1;
     private boolean wasSilent;
 
     SimMemberCalls(SimDeployment cluster, SimGateway gateway) {
         this.groups = gateway.cluster.groups();
         this.scheduler = cluster.scheduler;
+        this.isGatewayFenced =
+                () ->
+                        cluster.world.controllers().image().node(gateway.id)
+                                        instanceof NodeImage node
+                                && node.fenced();
     }
 
     /** Whether the member's session is certain not to have expired so far. */
@@ -31,6 +39,8 @@ final class SimMemberCalls implements GroupCalls {
                 aliveAtNs >= 0
                         && scheduler.nowNs() - aliveAtNs
                                 >= SimCoordinator.SESSION_MS * SimDeployment.MS;
+        // That removes the gateway's members, and takes less time than their sessions.
+        wasSilent |= aliveAtNs >= 0 && isGatewayFenced.getAsBoolean();
         return !wasSilent;
     }
 
