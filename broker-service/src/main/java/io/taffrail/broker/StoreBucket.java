@@ -1,5 +1,6 @@
 package io.taffrail.broker;
 
+import java.util.function.IntFunction;
 import io.taffrail.broker.tier.Bucket;
 import io.taffrail.objectstore.Listing;
 import io.taffrail.objectstore.RandomAccessStore;
@@ -103,7 +104,9 @@ final class StoreBucket implements Bucket {
         return this.<byte @Nullable []>call(downloads, store -> store.get(key, position, length));
     }
 
-    @Override
+    @Override public CompletableFuture<@Nullable List<byte[]>> getParts(String key, long position, int length, IntFunction<List<byte[]>> memory) { return this.<@Nullable List<byte[]>>call(downloads, store -> store.getParts(key, position, length, memory)); }
+
+@Override
     public CompletableFuture<Listing> list(String prefix, String after) {
         return call(isMark(prefix) ? marks : cleanups, store -> store.listFolder(prefix, after));
     }

@@ -12,7 +12,7 @@ final class FaultCatalog {
     private static final int QUIET_S = 8;
     private static final String FEATURES =
             "(kill|pause-3|restart)-(leader|follower|controller|gateway)|fill-disks"
-                    + "|add-partition|purge|vanish-.*|replace-workers|degraded-.*|slow-clients|pause-coordinators|join";
+                    + "|add-partition|purge|vanish-.*|replace-workers|degraded-.*|slow-clients|cold-caches|pause-coordinators|join";
 
     private static final String LIFE =
             "(kill|restart|hung-disk)-(leader|follower|controller|gateway)|kill-all|restart-each"
@@ -33,7 +33,7 @@ final class FaultCatalog {
         all.addAll(DiskFaults.all());
         all.addAll(FullDisks.all());
         all.addAll(TopicFaults.all());
-        all.add(SlowClients.fault());
+        all.add(SlowClients.fault()); all.add(ColdCaches.fault());
         all.add(Diagnoses.fault());
         all.addAll(LostDisks.all());
         all.addAll(Clocks.all());

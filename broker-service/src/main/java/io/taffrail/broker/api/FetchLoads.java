@@ -18,7 +18,7 @@ final class FetchLoads {
     private final boolean hasSession;
     private final int responseBytesMax;
     private int pending;
-    private long pendingBytes;
+    private long pendingBytes; private boolean isLivePending;
 
     /**
      * @param onLoaded runs on any thread when a load has ended
@@ -32,14 +32,17 @@ final class FetchLoads {
     /** Call before the fetch reads its partitions again. */
     void beginPass() {
         pending = 0;
-        pendingBytes = 0;
+        pendingBytes = 0; isLivePending = false;
     }
 
     boolean isWaiting() {
         return pending > 0;
     }
 
-    /** What to load of a partition. The next pass may have more room for it than this one. */
+    /** Whether it waits for a load that needs no turn. */
+boolean isWaitingBriefly() { return isLivePending; }
+
+/** What to load of a partition. The next pass may have more room for it than this one. */
     int bytesFor(int partitionBytesMax) {
         return Math.clamp(partitionBytesMax, 0, responseBytesMax);
     }
@@ -63,7 +66,7 @@ final class FetchLoads {
             return disk.attempt(key, activity, read, load, onLoaded);
         } catch (ColdReadException e) {
             pending++;
-            pendingBytes += bytes;
+            pendingBytes += bytes; isLivePending |= activity.isLive();
             if (!disks.contains(disk)) {
                 disks.add(disk);
             }

@@ -133,13 +133,17 @@ final class FetchOperation {
      */
     private boolean respondIfReady(Outcome outcome) {
         boolean isReady = outcome.mustRespond || isDue;
-        if (isReady && (outcome.bytes > 0 || !loads.isWaiting())) {
+        boolean awaitsDisk = isCachedOnly() ? loads.isWaitingBriefly() : loads.isWaiting();
+if (isReady && (outcome.bytes > 0 || !awaitsDisk)) {
             respond(outcome);
         }
         return hasResponded;
     }
 
-    private Outcome readAll() {
+    /** A gateway first asks this way, on a connection that must not wait for the disk. */
+private boolean isCachedOnly() { return exchange.isFromNode() && request.minBytes() == 0; }
+
+private Outcome readAll() {
         synchronized (session) {
             return read(session.toCheck());
         }
@@ -226,7 +230,8 @@ final class FetchOperation {
                             minOneBatch,
                             reader,
                             (matched, view) -> reportFollowerProgress(position, matched, view));
-            if (tiered != null && partitionRead.hasReachedLog()) {
+            if (partitionRead.isCold() && isCachedOnly()) { data = PartitionRead.empty(requested); }
+if (tiered != null && partitionRead.hasReachedLog()) {
                 downloads = downloads == null ? new DownloadPlan() : downloads;
                 downloads.add(tiered, requested.fetchOffset());
             }

@@ -60,7 +60,7 @@ final class PartitionRead {
 
     private long availableBytes;
     private boolean isStoreUnavailable;
-    private boolean isPending;
+    private boolean isPending; private boolean isCold;
     private boolean hasReachedLog;
 
     /**
@@ -95,7 +95,7 @@ final class PartitionRead {
         var data = empty(requested);
         availableBytes = 0;
         isStoreUnavailable = false;
-        isPending = false;
+        isPending = false; isCold = false;
         hasReachedLog = false;
         if (partition == null) {
             return data.setErrorCode(missing.code());
@@ -142,7 +142,10 @@ final class PartitionRead {
         return isPending;
     }
 
-    private PartitionData forReplica(
+    /** Whether the last read was pending because of the local disk. */
+boolean isCold() { return isCold; }
+
+private PartitionData forReplica(
             PartitionData data,
             Partition partition,
             PartitionView view,
@@ -271,7 +274,7 @@ final class PartitionRead {
             }
             availableBytes = found.result instanceof LogSlice slice ? slice.availableBytes() : 0;
             return with(data, found.result, found.marker);
-        } catch (ColdReadException e) {
+        } catch (ColdReadException e) { isCold = true;
             isPending = true;
             return data;
         } catch (NotCachedException e) {

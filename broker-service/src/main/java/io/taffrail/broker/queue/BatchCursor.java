@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Iterates over the batches of a log view. It reads headers, and records only on request. */
 final class BatchCursor {
 
-    private static final int SLICE_BYTES = 1 << 20;
+    static final int SLICE_BYTES = 1 << 20;
     private static final int WINDOW_BYTES = 16 << 10;
     private static final int SMALL_BATCH_BYTES = 2 << 10;
 

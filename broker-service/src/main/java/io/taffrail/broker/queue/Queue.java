@@ -198,9 +198,7 @@ final class Queue {
             isWatching = true;
             partition.pendingFetches().add(wake);
         }
-        if (publishedMs + TIMER_MS_MAX <= nowMs) {
-            publishedMs = nowMs;
-            published = counts();
+        if (publishedMs + TIMER_MS_MAX <= nowMs && counts(onLoaded) instanceof QueueCounts counts) { publishedMs = nowMs; published = counts;
         }
         timer.at(Math.min(nowMs + TIMER_MS_MAX, Math.min(state.nextWakeMs(), delay.wakeMs)), nowMs);
         delay.cancelWake();
@@ -565,8 +563,8 @@ final class Queue {
         }
     }
 
-    QueueCounts counts() {
-        return gauge.counts(this, ports.clock().nowMs(), problem());
+    /** Null if they need the disk. The retry then runs later, on any thread. */
+@Nullable QueueCounts counts(Runnable retry) { return gauge.counts(this, ports.clock().nowMs(), problem(), retry);
     }
 
     private @Nullable String problem() {

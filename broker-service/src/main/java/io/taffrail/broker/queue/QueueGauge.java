@@ -1,5 +1,8 @@
 package io.taffrail.broker.queue;
 
+import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.DiskWork;
+import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.queue.state.SharePartition;
 import io.taffrail.broker.storage.read.ReadableLog;
@@ -23,7 +26,19 @@ final class QueueGauge {
     /** Where the delayed records began at the last successful lookup. */
     private long dueEnd;
 
-    QueueCounts counts(Queue queue, long wallMs, @Nullable String problem) {
+    /** See {@link Queue#counts}. */
+@Nullable QueueCounts counts(Queue queue, long wallMs, @Nullable String problem, Runnable retry) {
+LogView log = queue.view().log();
+long startOffset = queue.state().startOffset();
+long delayMs = queue.state().settings().delayMs();
+DiskWork<Boolean> load = () -> {
+if (delayMs > 0) { var _ = log.lookupByTimestamp(wallMs - delayMs); }
+return new BatchCursor(log, log.endOffset()).moveTo(startOffset); };
+try {
+return log.coldReads().attempt(this, log.activityAt(startOffset), () -> read(queue, wallMs, problem), load, retry);
+} catch (IOException cold) { return null; } }
+
+private QueueCounts read(Queue queue, long wallMs, @Nullable String problem) throws ColdReadException {
         PartitionView view = queue.view();
         SharePartition state = queue.state();
         long endOffset = QueueScan.endOffset(view, state.settings());
@@ -35,7 +50,7 @@ final class QueueGauge {
         try {
             TimestampOffset young = delayMs == 0 ? null : firstNotOlder(view, wallMs - delayMs);
             dueEnd = young == null ? endOffset : young.offset();
-        } catch (IOException e) {
+        } catch (ColdReadException e) { throw e; } catch (IOException e) {
             queue.partition.onUnreadable(e);
             dueEnd = Math.max(dueEnd, state.startOffset());
         }
@@ -50,12 +65,12 @@ final class QueueGauge {
                 : view.log().lookupByTimestamp(timestamp);
     }
 
-    private void findOldest(Queue queue, long endOffset) {
+    private void findOldest(Queue queue, long endOffset) throws ColdReadException {
         oldestMs = -1;
         try {
             oldestMs = readOldest(queue, endOffset);
             oldestOffset = queue.state().startOffset();
-        } catch (IOException e) {
+        } catch (ColdReadException e) { throw e; } catch (IOException e) {
             queue.partition.onUnreadable(e);
             if (e instanceof RemoteStorageException remote && remote.isPermanent()) {
                 unreadableOffset = queue.state().startOffset();

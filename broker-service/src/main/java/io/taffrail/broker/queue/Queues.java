@@ -238,10 +238,7 @@ public final class Queues {
         var key = new QueueKey(command.group(), command.topicId(), item.partition());
         return switch (command.action()) {
             case DESCRIBE ->
-                    change(
-                            key,
-                            Creation.NONE,
-                            queue -> new QueueResult(null, false, queue.counts()));
+                    describe(key);
             case CREATE -> create(key, item.offset());
             case RESET -> change(key, Creation.EARLIEST, queue -> queue.reset(item.offset()));
             case IMPORT ->
@@ -253,7 +250,7 @@ public final class Queues {
                                             command.snapshots().get(index), item.token()));
             case DELETE -> delete(key);
             case REDRIVE ->
-                    change(key, Creation.NONE, queue -> queue.deadLetters.redrive(item.offset()));
+                    redrive(key, item.offset());
             case ACCEPT, RELEASE, RETURN, REJECT, RENEW -> {
                 var acknowledgement =
                         new Acknowledgement(
@@ -275,7 +272,22 @@ public final class Queues {
         };
     }
 
-    /** A queue must not deliver its first records with outdated settings. */
+    private CompletableFuture<QueueResult> describe(QueueKey key) {
+var done = new CompletableFuture<QueueResult>();
+Runnable retry = () -> describe(key).thenAccept(done::complete);
+submit(key, Creation.NONE, queue -> {
+if (queue.counts(retry) instanceof QueueCounts counts) { done.complete(new QueueResult(null, false, counts)); }
+}, error -> done.complete(QueueResult.failed(error)), done::isDone, () -> {});
+return done; }
+
+private CompletableFuture<QueueResult> redrive(QueueKey key, long offset) {
+var cached = new CompletableFuture<Boolean>();
+if (partitions.find(key.topicId(), key.partition()) instanceof Partition partition) {
+partition.whenCached(offset, BatchCursor.SLICE_BYTES, () -> cached.complete(true));
+} else { cached.complete(false); }
+return cached.thenCompose(_ -> change(key, Creation.NONE, queue -> queue.deadLetters.redrive(offset))); }
+
+/** A queue must not deliver its first records with outdated settings. */
     private CompletableFuture<QueueResult> create(QueueKey key, long metadataMs) {
         return image().recovery().times().lastMs() >= metadataMs
                 ? change(key, Creation.EARLIEST, _ -> QueueResult.DONE)

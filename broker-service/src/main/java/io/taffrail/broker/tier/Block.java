@@ -1,5 +1,6 @@
 package io.taffrail.broker.tier;
 
+import java.util.zip.CRC32C;
 import io.taffrail.broker.storage.read.BatchTimestampSearch;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.TimestampOffset;
@@ -47,15 +48,17 @@ final class Block implements ReadableFile {
         }
     }
 
-    static Block of(Extent extent, byte[] bytes) throws IOException {
-        if (bytes.length != extent.length()
-                || Extent.crcOf(bytes, 0, bytes.length) != extent.crc()) {
+    static void verify(Extent extent, List<byte[]> parts) throws IOException {
+var crc = new CRC32C(); parts.forEach(crc::update);
+if (Chunks.sizeOf(parts) != extent.length() || (int) crc.getValue() != extent.crc()) {
             throw new IOException(
                     "the checksum of offsets %d to %d does not match"
                             .formatted(extent.startOffset(), extent.endOffset() - 1));
         }
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        TierIndex.requireVersion(in.get());
+        TierIndex.requireVersion(parts.getFirst()[0]); }
+
+/** Decodes bytes that have passed {@link #verify}. */
+static Block of(Extent extent, byte[] bytes) { ByteBuffer in = ByteBuffer.wrap(bytes).position(1);
         int batchBytes = in.getInt();
         int count = in.getInt();
         in.position(HEADER_BYTES + batchBytes);

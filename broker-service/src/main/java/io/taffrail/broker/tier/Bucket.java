@@ -1,5 +1,9 @@
 package io.taffrail.broker.tier;
 
+import java.util.function.IntFunction;
+import java.util.List;
+import io.taffrail.objectstore.RandomAccessStore;
+import java.nio.ByteBuffer;
 import io.taffrail.objectstore.Listing;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +25,14 @@ public interface Bucket {
 
     /** Completes with null if there is no such object, and with fewer bytes if it is too short. */
     CompletableFuture<byte @Nullable []> get(String key, long position, int length);
+
+/** See {@link RandomAccessStore#getParts}. After a failure, the arrays may still be written. */
+default CompletableFuture<@Nullable List<byte[]>> getParts(String key, long position, int length, IntFunction<List<byte[]>> memory) {
+return get(key, position, length).<@Nullable List<byte[]>>thenApply(bytes -> {
+if (bytes == null) { return null; }
+List<byte[]> parts = memory.apply(bytes.length);
+parts.forEach(ByteBuffer.wrap(bytes)::get);
+return parts; }); }
 
     /**
      * One page of the objects and folders directly below a prefix that ends with a slash.

@@ -16,21 +16,19 @@ final class CachedBlock {
     private @Nullable List<byte[]> parts;
 
     /** The copy that readers share until the next collection. */
-    private WeakReference<Block> shared;
+    private WeakReference<Block> shared = new WeakReference<>(null);
 
     /** Its bytes, which outlive it in a response that is still being sent. */
-    private WeakReference<byte[]> sharedBytes;
+    private WeakReference<byte[]> sharedBytes = new WeakReference<>(null);
 
-    CachedBlock(Extent extent, byte[] bytes, Chunks chunks) throws IOException {
-        this.shared = new WeakReference<>(Block.of(extent, bytes));
-        this.sharedBytes = new WeakReference<>(bytes);
-        this.extent = extent;
+    /** Takes over a result of {@link Chunks#allocate}. */
+CachedBlock(Extent extent, List<byte[]> parts, Chunks chunks) throws IOException { Block.verify(extent, parts); this.extent = extent;
         this.chunks = chunks;
-        this.parts = chunks.copyOf(bytes);
+        this.parts = parts;
     }
 
     /** Null if it has been evicted meanwhile. */
-    synchronized @Nullable Block open() throws IOException {
+    synchronized @Nullable Block open() {
         Block block = shared.get();
         if (block == null && parts != null) {
             byte[] bytes = sharedBytes.get();

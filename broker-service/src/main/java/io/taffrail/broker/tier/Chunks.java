@@ -16,16 +16,13 @@ final class Chunks {
     }
 
     /** The last part is shorter, so that no memory is taken beyond the bytes. */
-    List<byte[]> copyOf(byte[] bytes) {
-        var parts = new ArrayList<byte[]>();
-        int at = 0;
-        for (; bytes.length - at >= chunkBytes; at += chunkBytes) {
-            parts.add(take());
-            System.arraycopy(bytes, at, parts.getLast(), 0, chunkBytes);
-        }
-        parts.add(Arrays.copyOfRange(bytes, at, bytes.length));
-        return parts;
-    }
+    List<byte[]> allocate(int bytes) {
+var parts = new ArrayList<byte[]>();
+for (int i = 0; i < bytes / chunkBytes; i++) { parts.add(take()); }
+parts.add(new byte[bytes % chunkBytes]);
+return parts; }
+
+static int sizeOf(List<byte[]> parts) { return parts.stream().mapToInt(part -> part.length).sum(); }
 
     static byte[] join(List<byte[]> parts, int length) {
         byte[] bytes = new byte[length];
@@ -42,7 +39,7 @@ final class Chunks {
         return chunk == null ? new byte[chunkBytes] : chunk;
     }
 
-    /** Takes back a result of {@link #copyOf}. */
+    /** Takes back a result of {@link #allocate}. */
     synchronized void reuse(List<byte[]> parts) {
         unused().addAll(parts.subList(0, parts.size() - 1));
     }

@@ -1,5 +1,7 @@
 package io.taffrail.broker.tier;
 
+import java.util.function.IntFunction;
+import java.util.List;
 import io.taffrail.broker.tier.TierCounters.Request;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.objectstore.Listing;
@@ -43,7 +45,10 @@ final class ClusterBucket implements Bucket {
         return download(key, store -> store.get(folder + key, position, length));
     }
 
-    private CompletableFuture<byte @Nullable []> download(
+    @Override public CompletableFuture<@Nullable List<byte[]>> getParts(String key, long position, int length, IntFunction<List<byte[]>> memory) { return this.<@Nullable List<byte[]>>call(Request.GET, key, store -> store.getParts(folder + key, position, length, memory))
+.whenComplete((parts, _) -> counters.onDownloaded(parts == null ? 0 : Chunks.sizeOf(parts))); }
+
+private CompletableFuture<byte @Nullable []> download(
             String key, Function<Bucket, CompletableFuture<byte @Nullable []>> request) {
         return call(Request.GET, key, request)
                 .whenComplete(

@@ -44,8 +44,7 @@ final class Downloads {
     final DownloadCache<CachedBlock> blocks;
     private final AtomicLong nextLogMs = new AtomicLong(Long.MIN_VALUE);
 
-    private interface Decoder<V> {
-        V decode(byte[] bytes) throws IOException;
+    private interface Decoder<B, V> { V decode(B bytes) throws IOException;
     }
 
     Downloads(Bucket bucket, StoreCheck check, TierPorts ports, TierCounters counters) {
@@ -94,11 +93,7 @@ final class Downloads {
                                 part.key(),
                                 rate.acquire(extent.length())
                                         .thenCompose(_ ->
-                                                bucket.get(
-                                                        part.key(),
-                                                        extent.position(),
-                                                        extent.length())),
-                                bytes -> new CachedBlock(extent, bytes, chunks)));
+                                                bucket.getParts(part.key(), extent.position(), extent.length(), chunks::allocate)), parts -> new CachedBlock(extent, parts, chunks)));
     }
 
     /** An index, and the producer snapshot that follows it in its object. */
@@ -121,8 +116,7 @@ final class Downloads {
                 });
     }
 
-    private <V> CompletableFuture<V> verified(
-            String key, CompletableFuture<byte @Nullable []> download, Decoder<V> decoder) {
+    private <B, V> CompletableFuture<V> verified(String key, CompletableFuture<@Nullable B> download, Decoder<B, V> decoder) {
         return download.thenCompose(bytes -> {
             if (bytes == null) {
                 // A newer leader may have deleted it. Readers must learn that first.

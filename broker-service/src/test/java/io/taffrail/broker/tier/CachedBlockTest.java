@@ -21,7 +21,7 @@ class CachedBlockTest {
         var name = new ObjectName(ObjectName.Kind.RECORDS, 9, 3, 0xab);
         int crc = Extent.crcOf(bytes, 0, bytes.length);
         var extent = new Extent(5, 9, BATCH_BYTES, -1, 0, name, 0, bytes.length, crc);
-        var cached = new CachedBlock(extent, bytes, new Chunks(16));
+        var cached = new CachedBlock(extent, List.of(bytes), new Chunks(16));
         ByteBuffer response = cached.open().bytes(0, BATCH_BYTES);
 
         var block = new WeakReference<>(cached.open());

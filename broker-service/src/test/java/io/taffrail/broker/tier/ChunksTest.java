@@ -1,5 +1,7 @@
 package io.taffrail.broker.tier;
 
+import java.util.Arrays;
+import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -12,13 +14,13 @@ class ChunksTest {
     @ValueSource(ints = {0, 1, 63, 64, 65, 640, 1_000})
     void reusedChunksHoldOnlyTheirNewBytes(int length) {
         var chunks = new Chunks(64);
-        List<byte[]> earlier = chunks.copyOf(new byte[1_000]);
+        List<byte[]> earlier = chunks.allocate(1_000);
         chunks.reuse(earlier);
         byte[] bytes = new byte[length];
         new SplittableRandom(length).nextBytes(bytes);
 
-        List<byte[]> parts = chunks.copyOf(bytes);
-        chunks.copyOf(new byte[1_000]);
+        List<byte[]> parts = chunks.allocate(length); parts.forEach(ByteBuffer.wrap(bytes)::get);
+        chunks.allocate(1_000).forEach(other -> Arrays.fill(other, (byte) 0));
 
         assertThat(Chunks.join(parts, length)).isEqualTo(bytes);
         assertThat(parts.subList(0, length / 64)).allMatch(earlier::contains);

@@ -51,7 +51,7 @@ class TierFormatTest {
         Block.finish(written, 2, List.of(aborted));
 
         assertThat(written.array()).isEqualTo(stored);
-        Block read = Block.of(extentOf(stored), stored);
+        Block.verify(extentOf(stored), List.of(stored)); Block read = Block.of(extentOf(stored), stored);
         assertThat(read.bytes(0, 2)).isEqualTo(ByteBuffer.wrap(bytes("cafe")));
         assertThat(read.abortedFrom(8)).containsExactly(aborted);
         assertThat(read.abortedFrom(9)).isEmpty();
@@ -67,7 +67,7 @@ class TierFormatTest {
         ByteBuffer.wrap(index).putInt(crcAt, Extent.crcOf(index, 0, crcAt));
 
         String message = "it has format version 2, but this release reads 1";
-        assertThatThrownBy(() -> Block.of(extentOf(block), block)).hasMessage(message);
+        assertThatThrownBy(() -> Block.verify(extentOf(block), List.of(block))).hasMessage(message);
         assertThatThrownBy(() -> TierIndex.of(index, index.length)).hasMessage(message);
     }
 

@@ -1,5 +1,7 @@
 package io.taffrail.objectstore;
 
+import java.util.function.IntFunction;
+import java.util.List;
 import io.taffrail.kernel.disk.Disk;
 import java.io.EOFException;
 import java.io.IOException;
@@ -152,18 +154,12 @@ public final class DirectoryStore implements RandomAccessStore {
     }
 
     @Override
-    public byte @Nullable [] get(String key, long position, int length) throws IOException {
+    public @Nullable List<byte[]> getParts(String key, long position, int length, IntFunction<List<byte[]>> memory) throws IOException {
         try (FileChannel channel = FileChannel.open(root.resolve(key))) {
-            byte[] bytes = new byte[Math.clamp(channel.size() - position, 0, length)];
-            for (int at = 0; at < bytes.length; ) {
-                var part = ByteBuffer.wrap(bytes, at, Math.min(TRANSFER_BYTES, bytes.length - at));
-                int count = channel.read(part, position + at);
-                if (count < 0) {
-                    throw new EOFException("the file was truncated while it was read");
-                }
-                at += count;
-            }
-            return bytes;
+            List<byte[]> parts = memory.apply(Math.clamp(channel.size() - position, 0, length));
+channel.position(position);
+for (byte[] part : parts) { fill(part, channel); }
+return parts;
         } catch (NoSuchFileException e) {
             confirmAbsence();
             return null;
@@ -172,7 +168,13 @@ public final class DirectoryStore implements RandomAccessStore {
         }
     }
 
-    @Override
+    private static void fill(byte[] bytes, FileChannel channel) throws IOException {
+for (int at = 0; at < bytes.length; ) {
+int count = channel.read(ByteBuffer.wrap(bytes, at, Math.min(TRANSFER_BYTES, bytes.length - at)));
+if (count < 0) { throw new EOFException("the file was truncated while it was read"); }
+at += count; } }
+
+@Override
     public Listing listFolder(String prefix, String after) throws IOException {
         Path directory = root.resolve(prefix);
         // One more than a page, to know whether another follows.

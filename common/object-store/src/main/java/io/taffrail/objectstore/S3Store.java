@@ -1,5 +1,7 @@
 package io.taffrail.objectstore;
 
+import java.util.function.IntFunction;
+import java.io.InputStream;
 import io.taffrail.certificate.FailureCauses;
 import io.taffrail.certificate.TrustedAuthorities;
 import java.io.ByteArrayInputStream;
@@ -154,11 +156,12 @@ final class S3Store implements RandomAccessStore {
 
     @Override
     public byte @Nullable [] get(String key) throws IOException {
-        return download(key, null, (response, body) -> read(response, body, 0, Integer.MAX_VALUE));
+        List<byte[]> parts = download(key, null, (response, body) -> read(response, body, 0, Integer.MAX_VALUE, size -> List.of(new byte[size])));
+return parts == null ? null : parts.getFirst();
     }
 
     @Override
-    public byte @Nullable [] get(String key, long position, int length) throws IOException {
+    public @Nullable List<byte[]> getParts(String key, long position, int length, IntFunction<List<byte[]>> memory) throws IOException {
         // HTTP has no empty range.
         String range = "bytes=" + position + "-" + (position + Math.max(length, 1) - 1);
         return download(
@@ -169,14 +172,13 @@ final class S3Store implements RandomAccessStore {
                         read(
                                 response,
                                 body,
-                                response.contentRange() == null ? position : 0,
-                                length));
+                                response.contentRange() == null ? position : 0, length, memory));
     }
 
-    private byte @Nullable [] download(
+    private @Nullable List<byte[]> download(
             String key,
             @Nullable String range,
-            ResponseTransformer<GetObjectResponse, byte[]> reader)
+            ResponseTransformer<GetObjectResponse, List<byte[]>> reader)
             throws IOException {
         return call(
                         "s3:GetObject",
@@ -190,34 +192,27 @@ final class S3Store implements RandomAccessStore {
                                                                 .range(range),
                                                 reader));
                             } catch (NoSuchKeyException e) {
-                                return Optional.<byte[]>empty();
+                                return Optional.<List<byte[]>>empty();
                             } catch (S3Exception e) {
                                 if (e.statusCode() != RANGE_AFTER_THE_END) {
                                     throw e;
                                 }
-                                return Optional.of(new byte[0]);
+                                return Optional.of(List.of(new byte[0]));
                             }
                         })
                 .orElse(null);
     }
 
-    /** Reads into the final array. A body that ends early is an error, never a shorter object. */
-    private static byte[] read(
-            GetObjectResponse response, AbortableInputStream body, long skipped, int lengthMax) {
-        try {
-            Long size = response.contentLength();
-            if (size == null) {
-                byte[] start =
-                        body.readNBytes(Math.clamp(skipped + lengthMax, 0, Integer.MAX_VALUE));
-                return skipped == 0
-                        ? start
-                        : Arrays.copyOfRange(
-                                start, Math.clamp(skipped, 0, start.length), start.length);
-            }
-            body.skipNBytes(Math.min(skipped, size));
-            byte[] bytes = new byte[Math.clamp(size - skipped, 0, lengthMax)];
-            new DataInputStream(body).readFully(bytes);
-            return bytes;
+    /** A body that ends early is an error, never a shorter object. */
+    private static List<byte[]> read(GetObjectResponse response, InputStream body, long skipped, int lengthMax, IntFunction<List<byte[]>> memory) {
+try {
+Long declared = response.contentLength();
+var in = new DataInputStream(declared != null ? body : new ByteArrayInputStream(body.readNBytes(Math.clamp(skipped + lengthMax, 0, Integer.MAX_VALUE))));
+long size = declared != null ? declared : in.available();
+in.skipNBytes(Math.min(skipped, size));
+List<byte[]> parts = memory.apply(Math.clamp(size - skipped, 0, lengthMax));
+for (byte[] part : parts) { in.readFully(part); }
+return parts;
         } catch (IOException e) {
             throw RetryableException.create(
                     "the download has failed: " + FailureCauses.reason(e), e);

@@ -122,7 +122,7 @@ record ColdTopic(NodeProcess node) {
         }
     }
 
-    private static void set(Admin admin, String topic, String name, String value) throws Exception {
+    static void set(Admin admin, String topic, String name, String value) throws Exception {
         var change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
         admin.incrementalAlterConfigs(
                         Map.of(

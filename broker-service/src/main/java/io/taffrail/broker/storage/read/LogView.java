@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.read;
 
+import io.taffrail.broker.storage.scheduler.DiskWork;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
@@ -108,7 +109,18 @@ public final class LogView implements ReadableLog {
         return segments[0].scheduler().coldReads();
     }
 
-    /** The activity of a client that reads from that offset, estimated without the disk. */
+    /** Runs the action when these bytes are cached: at once, or later on a worker. */
+public void whenCached(long offset, int bytes, Runnable action) {
+DiskWork<ReadResult> read = () -> read(offset, bytes, endOffset, true);
+try {
+coldReads().attempt(new Object(), activityAt(offset), read, read, action);
+} catch (ColdReadException e) { return;
+} catch (IOException e) {
+// The action meets the same failure, and reports it.
+}
+action.run(); }
+
+/** The activity of a client that reads from that offset, estimated without the disk. */
     public DiskActivity activityAt(long offset) {
         long baseOffset = segments[segments.length - 1].baseOffset();
         boolean isNearEnd =

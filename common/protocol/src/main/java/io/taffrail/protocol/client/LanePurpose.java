@@ -71,7 +71,10 @@ public enum LanePurpose {
     READ,
 
     /** Large fetches that do not wait. */
-    LARGE_READ,
+    LARGE_READ(4),
+
+/** Fetches and lookups by time that wait for the broker's disk. */
+DISK_READ(4),
 
     /** Fetches that wait for records; one lane for each isolation level. */
     LONG_POLL(2),

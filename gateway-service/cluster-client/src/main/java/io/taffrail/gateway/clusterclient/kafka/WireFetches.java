@@ -30,9 +30,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * Sends Fetch requests to partition leaders. A broker responds in order, so there are at most four
- * connections to each: for small reads, for large reads, and for the long polls of each isolation
- * level.
+ * Sends Fetch requests to partition leaders. A broker responds in order, so small reads, large reads, reads from its disk and the long polls of each isolation level have separate connections.
  */
 final class WireFetches {
 
@@ -134,18 +132,21 @@ final class WireFetches {
      */
     private CompletableFuture<CallResult<Fetched>> fetchNow(
             Poll poll, Isolation isolation, int waitMs) {
+LanePurpose purpose = poll.maxBytes() > SMALL_BYTES_MAX ? LanePurpose.LARGE_READ : LanePurpose.READ;
+return fetchOn(purpose, poll, isolation, waitMs).thenCompose(cached -> cached.fold(fetched -> fetched.highWatermark() < 0, _ -> false)
+? fetchOn(LanePurpose.DISK_READ, poll, isolation, waitMs) : CompletableFuture.completedFuture(cached)); }
+
+/** Without a minimum size, a broker reports no offsets instead of waiting for its disk. */
+private CompletableFuture<CallResult<Fetched>> fetchOn(LanePurpose purpose, Poll poll, Isolation isolation, int waitMs) {
         var topic =
                 ClientFetchSession.topic(poll.leader().topicId())
                         .setPartitions(
                                 List.of(ClientFetchSession.partition(poll.key(), poll.position())));
         var request =
                 ClientFetchSession.request(waitMs, isolation)
-                        .setMaxBytes(poll.maxBytes())
+                        .setMinBytes(purpose == LanePurpose.DISK_READ ? 1 : 0).setMaxBytes(poll.maxBytes())
                         .setTopics(List.of(topic));
-        Lane lane =
-                poll.maxBytes() > SMALL_BYTES_MAX
-                        ? LanePurpose.LARGE_READ.lane()
-                        : LanePurpose.READ.lane();
+        Lane lane = purpose.laneOf(poll.partition().hashCode());
         return send(
                         poll.leader().duty(),
                         poll.leader().address(),

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.clusterclient.kafka;
 
+import io.taffrail.protocol.client.Lane;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.PartitionReader;
@@ -66,7 +67,7 @@ final class WireOffsets {
                         client.during(duty)
                                 .send(
                                         node,
-                                        LanePurpose.READ.lane(),
+                                        laneOf(request),
                                         request,
                                         WirePartitions.GRACE_MS,
                                         ListOffsetsResponseData.class),
@@ -186,7 +187,12 @@ final class WireOffsets {
                 .handle((response, failure) -> read(response, failure, partitions));
     }
 
-    private static ListOffsetsRequestData request(
+    /** The ends of a log are in memory. */
+private static Lane laneOf(ListOffsetsRequestData request) {
+ListOffsetsTopic first = request.topics().getFirst();
+return first.partitions().getFirst().timestamp() < 0 ? LanePurpose.READ.lane() : LanePurpose.DISK_READ.laneOf(first.name().hashCode()); }
+
+private static ListOffsetsRequestData request(
             Map<TopicPartition, Leader> partitions, Lookup lookup) {
         Map<String, ListOffsetsTopic> topics = new TreeMap<>();
         partitions.forEach((partition, leader) ->
