@@ -35,16 +35,16 @@ final class KeyedTopic implements AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private volatile @Nullable Exception failure;
 
-    KeyedTopic(Admin admin, Properties settings, String prefix, int replicas)
+    KeyedTopic(Admin admin, Properties settings, String prefix, int partitions, int replicas)
             throws ExecutionException, InterruptedException {
         name = prefix + System.nanoTime();
-        admin.createTopics(List.of(new NewTopic(name, PARTITIONS, (short) replicas))).all().get();
+        admin.createTopics(List.of(new NewTopic(name, partitions, (short) replicas))).all().get();
         producer = new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer());
         consumer =
                 new KafkaConsumer<>(
                         settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.assign(
-                IntStream.range(0, PARTITIONS).mapToObj(i -> new TopicPartition(name, i)).toList());
+                IntStream.range(0, partitions).mapToObj(i -> new TopicPartition(name, i)).toList());
         consumer.assignment().forEach(each -> consumer.seek(each, 0));
     }
 

@@ -42,7 +42,13 @@ public final class NeighbourLoad {
         admin = Admin.create(settings);
         replicas = options.count("replicas", 1);
         waitUntil(() -> admin.describeCluster().nodes().get().size() == replicas);
-        live = new KeyedTopic(admin, settings, "live-", replicas);
+        live =
+                new KeyedTopic(
+                        admin,
+                        settings,
+                        "live-",
+                        options.count("partitions", KeyedTopic.PARTITIONS),
+                        replicas);
     }
 
     public static void main(String[] args) throws Exception {
@@ -55,7 +61,7 @@ public final class NeighbourLoad {
                                 "replicas",
                                 "rate",
                                 "megabytes",
-                                "limit"));
+                                "limit", "partitions"));
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine();
                 line != null && !line.equals("exit");
@@ -101,7 +107,7 @@ public final class NeighbourLoad {
 
     private KeyedTopic backlog() throws Exception {
         if (backlog == null) {
-            backlog = new KeyedTopic(admin, settings, "backlog-", replicas);
+            backlog = new KeyedTopic(admin, settings, "backlog-", KeyedTopic.PARTITIONS, replicas);
         }
         return backlog;
     }

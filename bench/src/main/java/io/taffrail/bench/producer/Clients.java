@@ -3,6 +3,8 @@ package io.taffrail.bench.producer;
 import io.taffrail.bench.Server;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +31,8 @@ final class Clients {
     /** Lets the rounds at 30 MB/s include a roll of each of six partitions. */
     private static final int PACED_SEGMENT_BYTES = 128 << 20;
 
+    private static final int BUFFER_BYTES = 32 << 20;
+    private static final int ALL_BUFFERS_BYTES = 200 << 20;
     private static final int RECORDS_PER_TURN = 16;
     private static final long PAUSE_NS = 1_000_000;
 
@@ -38,7 +42,7 @@ final class Clients {
     private final String topic = "load-" + System.nanoTime();
     private final byte[][] values;
     private final Recorder acknowledgements = new Recorder(3);
-    private final KafkaProducer<byte[], byte[]> producer;
+    private final List<KafkaProducer<byte[], byte[]>> producers = new ArrayList<>();
     private final TopicReader reader;
     private volatile @Nullable Exception failure;
 
@@ -61,12 +65,22 @@ final class Clients {
         values = new byte[64][traffic.recordBytes()];
         for (byte[] value : values) {
             random.nextBytes(value);
+            if (traffic.isCompressed()) {
+                Arrays.fill(value, value.length / 2, value.length, (byte) 0);
+            }
         }
-        producer =
-                new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+        settings.put("compression.type", traffic.isCompressed() ? "lz4" : "none");
+        // The producers share one heap.
+        settings.putIfAbsent(
+                "buffer.memory", Math.min(BUFFER_BYTES, ALL_BUFFERS_BYTES / traffic.producers()));
+        for (int i = 0; i < traffic.producers(); i++) {
+            producers.add(
+                    new KafkaProducer<>(
+                            settings, new ByteArraySerializer(), new ByteArraySerializer()));
+        }
         // A server may create a partition's files at its first record.
         for (int partition = 0; partition < partitions; partition++) {
-            send(partition, values[0]);
+            send(partition, 0);
         }
         awaitAcknowledgements();
         reader = new TopicReader(settings, topic);
@@ -97,6 +111,7 @@ final class Clients {
             throws IOException, InterruptedException, ExecutionException {
         Server.run("sync");
         Server.Counters before = server.counters();
+        Usage earlier = Usage.of(server);
         acknowledgements.reset();
         CompletableFuture<Histogram> received =
                 traffic.reader() == Traffic.Reader.TAIL
@@ -113,17 +128,19 @@ final class Clients {
         Server.Counters after = server.counters();
 
         var figures = new LinkedHashMap<String, Double>();
+        figures.put("MB/s", megabytes(records) / sendingSeconds);
         if (traffic.isPaced()) {
             addLatencies(figures, "produce", acknowledgements.getIntervalHistogram());
             if (endToEnd != null) {
                 addLatencies(figures, "end to end", endToEnd);
             }
         } else {
-            figures.put("MB/s", megabytes(records) / sendingSeconds);
+
             figures.put("MB/s with writeback", megabytes(records) / writingSeconds);
         }
         figures.put(
                 "server CPU (ms/MB)", (after.cpuUs() - before.cpuUs()) / 1e3 / megabytes(records));
+        figures.putAll(Usage.of(server).since(earlier, megabytes(records)));
         return figures;
     }
 
@@ -146,20 +163,24 @@ final class Clients {
                 continue;
             }
             for (int i = 0; i < RECORDS_PER_TURN; i++) {
-                send(null, values[(int) (sent++ % values.length)]);
+                send(null, sent++);
             }
         }
         awaitAcknowledgements();
         return sent;
     }
 
-    private void send(@Nullable Integer partition, byte[] value) {
+    private void send(@Nullable Integer partition, long number) {
+        byte[] value = values[(int) (number % values.length)];
+        byte[] key =
+                traffic.hasKeys() ? ByteBuffer.allocate(Long.BYTES).putLong(number).array() : null;
+        var producer = producers.get((int) (number / RECORDS_PER_TURN % producers.size()));
         long sentNs = traffic.isPaced() ? System.nanoTime() : 0;
         // The producer copies the value before it returns.
         ByteBuffer.wrap(value).putLong(sentNs);
         var unused =
                 producer.send(
-                        new ProducerRecord<>(topic, partition, null, value),
+                        new ProducerRecord<>(topic, partition, key, value),
                         (_, error) -> {
                             if (error != null) {
                                 failure = error;
@@ -170,7 +191,7 @@ final class Clients {
     }
 
     private void awaitAcknowledgements() {
-        producer.flush();
+        producers.forEach(KafkaProducer::flush);
         if (failure != null) {
             throw new IllegalStateException(server.name() + " rejected a record", failure);
         }
@@ -185,7 +206,7 @@ final class Clients {
     }
 
     void deleteTopic() throws ExecutionException, InterruptedException {
-        producer.close();
+        producers.forEach(KafkaProducer::close);
         reader.close();
         try (Admin admin = Admin.create(settings)) {
             admin.deleteTopics(List.of(topic)).all().get();

@@ -2,6 +2,7 @@ package io.taffrail.broker.api;
 
 import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.ThreadCounts;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -32,6 +33,9 @@ record DiskActivitiesHandler(LogDirStore store, Clock clock) implements ApiHandl
                                 use.waitNs() / 1_000))
                 .forEach(each -> totals.merge(each.name(), each, Activity::plus));
         exchange.respond(
-                new DiskActivitiesResponse(clock.stopwatchMs(), List.copyOf(totals.values())));
+                new DiskActivitiesResponse(
+                        clock.stopwatchMs(),
+                        List.copyOf(totals.values()),
+                        ThreadCounts.OF_PROCESS.cores()));
     }
 }

@@ -79,6 +79,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         report(ClusterSteps.http(gateway));
         report(ClusterSteps.clock(gateway, Clock.systemUTC().millis()));
+        HeapCheck.run(gateway).forEach(this::report);
         boolean isReachable =
                 findings.stream()
                         .noneMatch(each ->

@@ -14,6 +14,8 @@ record StepResult(String step, Outcome outcome, String text, @Nullable String re
     enum Outcome {
         OK("✓"),
         WRONG("✗"),
+        /** It works, but could work better. The exit status stays 0. */
+        ADVICE("!"),
         /** The step was not possible, or was not requested. */
         SKIPPED("-");
 
@@ -34,6 +36,10 @@ record StepResult(String step, Outcome outcome, String text, @Nullable String re
 
     static StepResult failed(String step, String text, String remedy) {
         return new StepResult(step, Outcome.WRONG, text, remedy);
+    }
+
+    static StepResult advice(String step, String text, String remedy) {
+        return new StepResult(step, Outcome.ADVICE, text, remedy);
     }
 
     static StepResult skipped(String step, String text) {

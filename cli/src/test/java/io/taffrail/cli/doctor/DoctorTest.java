@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.taffrail.cli.Captured;
+import io.taffrail.cli.command.GatewayClient;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -25,6 +26,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Provokes each failure that the doctor reports. The healthy case is tested with a real node. */
 @Tag("slow")
@@ -62,6 +65,40 @@ class DoctorTest {
                     .contains(
                             "✗ protocol: " + address + " is an HTTP listener, not a Kafka listener")
                     .contains("The Kafka port is 9192: use -b kafka.example:9192");
+        } finally {
+            gateway.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "16, 256, TAFFRAIL_HEAP=4g and TAFFRAIL_DIRECT_MEMORY=4g",
+        "16, 4096, ✓ heap: broker 1",
+        "8, 256, ✓ heap: broker 1",
+        "null, 256, - heap: broker 1 has not reported"
+    })
+    void aHeapThatLimitsALargeMachine(String cores, long heapMb, String expected) throws Exception {
+        HttpServer gateway = gateway(0);
+        try {
+            respond(
+                    gateway,
+                    "/ui/v1/brokers/1",
+                    "{\"cores\":%s,\"jvm\":{\"heapMaxBytes\":%d}}".formatted(cores, heapMb << 20));
+            StepResult result =
+                    HeapCheck.run(
+                                    GatewayClient.at(
+                                            "http://127.0.0.1:" + gateway.getAddress().getPort()))
+                            .getFirst();
+
+            assertThat(
+                            "%s %s: %s %s"
+                                    .formatted(
+                                            result.outcome().sign(),
+                                            result.step(),
+                                            result.text(),
+                                            result.remedy()))
+                    .contains(expected);
+            assertThat(result.outcome()).isNotEqualTo(StepResult.Outcome.WRONG);
         } finally {
             gateway.stop(0);
         }

@@ -40,7 +40,9 @@ public final class Journal {
      * @param pieceBytes the bytes of a busy segment that are synced at a time
      */
     public record Size(int regionCount, int regionBytes, int frameBytes, int pieceBytes) {
-        public static final Size DEFAULT = new Size(4, 64 << 20, 1 << 20);
+        public static final Size DEFAULT = new Size(8, 32 << 20, 1 << 20);
+
+        private static final int SMALL_REGION_COUNT = 4;
 
         /** With pieces of the size of a frame. */
         public Size(int regionCount, int regionBytes, int frameBytes) {
@@ -53,11 +55,13 @@ public final class Journal {
 
         /** Shrinks the files if they would take more than a sixteenth of the disk. */
         public Size within(long diskBytes) {
-            long fitting = diskBytes / 16 / regionCount / frameBytes * frameBytes;
+            long frames = diskBytes / 16 / frameBytes;
+            int count = (int) Math.min(regionCount, Math.max(SMALL_REGION_COUNT, frames));
+            long fitting = frames / count * frameBytes;
             return diskBytes == 0
                     ? this
                     : new Size(
-                            regionCount,
+                            count,
                             Math.clamp(fitting, frameBytes, regionBytes),
                             frameBytes,
                             pieceBytes);
@@ -415,9 +419,9 @@ public final class Journal {
 
     /** Syncs segments that have waited long; false if none is due. Commits may run concurrently. */
     public boolean syncOld() throws IOException {
-        List<Backlog> step = unsynced.takeOld();
-        if (step.size() < 2) {
-            return syncInTurns(step);
+        List<Backlog> step = unsynced.takeUrgent();
+        if (step.isEmpty()) {
+            return syncInTurns(unsynced.takeOld(disk.scheduler().stepBytes()));
         }
         // The journal is nearly full, so commits are about to wait for these.
         long bytes = step.stream().mapToLong(each -> each.segment().unwrittenBytes()).sum();

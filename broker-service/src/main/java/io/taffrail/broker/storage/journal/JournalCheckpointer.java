@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.journal;
 
 import io.taffrail.kernel.runtime.OwnProcess;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /** The thread that syncs a journal's segments and extends its files, so that commits need not. */
@@ -19,8 +20,10 @@ public final class JournalCheckpointer implements AutoCloseable {
     public JournalCheckpointer(String name, Journal journal, Runnable checkpoint) {
         this.journal = journal;
         this.checkpoint = checkpoint;
+        // Never shut down, because closing a log can need it later. Idle threads end.
         journal.syncSegmentsOn(
-                task -> Thread.ofPlatform().name("checkpoint-" + name).daemon().start(task));
+                Executors.newCachedThreadPool(
+                        Thread.ofPlatform().name("segment-sync-" + name).daemon().factory()));
         thread = Thread.ofPlatform().name("checkpoint-" + name).daemon().start(this::run);
         OwnProcess.requireThread(thread, () -> isClosed);
     }

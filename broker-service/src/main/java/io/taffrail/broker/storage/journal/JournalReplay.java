@@ -157,8 +157,19 @@ public final class JournalReplay {
         return new Tail(first.log(), first.segmentBaseOffset(), first.position(), all.flip());
     }
 
+    /** Writing all segments first lets their syncs share one commit of the file system. */
     private void makeDurable() throws IOException {
+        var written = new ArrayList<Path>();
         for (Path path : segments) {
+            try (AppendFile segment = disk.open(path)) {
+                if (disk.writeOut(path, 0, Math.clamp(segment.size(), 0, Integer.MAX_VALUE))) {
+                    written.add(path);
+                } else {
+                    segment.sync();
+                }
+            }
+        }
+        for (Path path : written) {
             try (AppendFile segment = disk.open(path)) {
                 segment.sync();
             }

@@ -14,8 +14,8 @@ import java.util.concurrent.Executor;
  * than the journal takes to fill.
  */
 final class SegmentSyncs {
-    private static final int THREADS = 8;
-    private static final int SEGMENTS_PER_THREAD = 16;
+    static final int THREADS = 16;
+    private static final int SEGMENTS_PER_THREAD = 8;
 
     /**
      * Progress is recorded after each step, so that a commit that has to wait repeats at most one.
@@ -25,7 +25,7 @@ final class SegmentSyncs {
     private SegmentSyncs() {}
 
     static void sync(List<Segment> step, Executor threads) throws IOException {
-        List<List<Segment>> parts = split(step, SEGMENTS_PER_THREAD);
+        List<List<Segment>> parts = split(step, Math.ceilDiv(step.size(), THREADS));
         Executor executor = parts.size() == 1 ? Runnable::run : threads;
         try {
             CompletableFuture.allOf(

@@ -44,8 +44,13 @@ final class UnsyncedSegments {
 
     private final int pieceBytes;
 
-    /** Half of the distance at which a commit would have to wait for a sync. */
+    // Ages are distances in the journal.
     private final long dueAfterBytes;
+    private final long lateAfterBytes;
+    private final long urgentAfterBytes;
+
+    /** The distance over which one sync of every segment is spread. */
+    private final long roundBytes;
 
     /** Oldest first. A backlog stays here until its sync has succeeded. */
     private final LinkedHashSet<Backlog> all = new LinkedHashSet<>();
@@ -57,7 +62,12 @@ final class UnsyncedSegments {
 
     UnsyncedSegments(Journal.Size size) {
         pieceBytes = size.pieceBytes();
-        dueAfterBytes = (size.regionCount() - 2L) * size.regionBytes() / 2;
+        // At this age, a commit would have to wait for the sync.
+        long limitBytes = (size.regionCount() - 2L) * size.regionBytes();
+        dueAfterBytes = limitBytes / 4;
+        roundBytes = limitBytes * 3 / 4;
+        lateAfterBytes = limitBytes * 13 / 16;
+        urgentAfterBytes = limitBytes * 15 / 16;
     }
 
     /** Records the tails of the frame that has that sequence and position. */
@@ -82,9 +92,9 @@ final class UnsyncedSegments {
         return all.isEmpty() ? otherwise : all.getFirst().sequence;
     }
 
-    /** The bytes that have arrived for segments since their pieces became due. */
+    /** The bytes that have arrived for segments since their syncs became due. */
     synchronized long overdueBytes() {
-        long bytes = 0;
+        long bytes = all.isEmpty() ? 0 : Math.max(0, position - turnOfOldest());
         for (Backlog each : pieces) {
             bytes += each.bytes - pieceBytes;
         }
@@ -96,7 +106,8 @@ final class UnsyncedSegments {
     }
 
     private long turnOfOldest() {
-        return Math.max(all.getFirst().position + dueAfterBytes, nextTurnPosition);
+        long since = all.getFirst().position;
+        return Math.clamp(nextTurnPosition, since + dueAfterBytes, since + lateAfterBytes);
     }
 
     /** A segment with a piece, or nothing. */
@@ -109,18 +120,36 @@ final class UnsyncedSegments {
         return List.of();
     }
 
-    /** The oldest segment if it is its turn; several if one at a time is too slow. */
-    synchronized List<Backlog> takeOld() {
+    /**
+     * The oldest segments, if it is their turn. Syncs that run together share a commit of the file
+     * system.
+     */
+    synchronized List<Backlog> takeOld(int stepBytes) {
         if (all.isEmpty() || turnOfOldest() > position) {
             return List.of();
         }
-        if (position - all.getFirst().position > dueAfterBytes * 7 / 4) {
-            return takeWhile(
-                    each -> each.position + dueAfterBytes <= position, SegmentSyncs.STEP_SEGMENTS);
+        var step = new ArrayList<Backlog>();
+        long bytes = 0;
+        for (Backlog each : all) {
+            if (bytes >= stepBytes || step.size() == SegmentSyncs.THREADS || !isDue(each)) {
+                break;
+            }
+            step.add(each);
+            bytes += each.bytes;
         }
-        // Even if all become due together, their turns end before the last quarter.
-        nextTurnPosition = turnOfOldest() + dueAfterBytes / 2 / all.size();
-        return take(List.of(all.getFirst()));
+        nextTurnPosition = turnOfOldest() + roundBytes * step.size() / all.size();
+        return take(step);
+    }
+
+    /** Many old segments if commits are about to wait for them; otherwise none. */
+    synchronized List<Backlog> takeUrgent() {
+        return all.isEmpty() || position - all.getFirst().position <= urgentAfterBytes
+                ? List.of()
+                : takeWhile(this::isDue, SegmentSyncs.STEP_SEGMENTS);
+    }
+
+    private boolean isDue(Backlog backlog) {
+        return backlog.position + dueAfterBytes <= position;
     }
 
     /** The next segments that depend on a frame before that one. */

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnsyncedSegmentsTest {
     private static final Journal.Size SIZE = Journal.Size.DEFAULT;
     private static final int TAIL_BYTES = 16 << 10;
-    private static final int FRAMES_OF_A_FILE = SIZE.regionBytes() / TAIL_BYTES;
+    private static final int FRAMES_MAX =
+            (SIZE.regionCount() - 2) * SIZE.regionBytes() / TAIL_BYTES;
+    private static final int STEP_BYTES = 256 << 10;
 
     private final UnsyncedSegments unsynced = new UnsyncedSegments(SIZE);
     private final List<Segment> segments = new ArrayList<>();
@@ -46,30 +48,36 @@ class UnsyncedSegmentsTest {
     @ValueSource(ints = {1, 6, 100, 1000, 10_000})
     void aCommitIsFollowedByFewSyncs(int logs) throws IOException {
         create(logs);
-        while (sequence < 10L * FRAMES_OF_A_FILE) {
+        int synced = 0;
+        while (sequence < 5L * FRAMES_MAX) {
             commit();
             int syncs = 0;
             while (unsynced.hasDue()) {
                 List<Backlog> piece = unsynced.takePiece();
-                List<Backlog> step = piece.isEmpty() ? unsynced.takeOld() : piece;
-                assertThat(step).hasSize(1);
+                List<Backlog> step = piece.isEmpty() ? unsynced.takeOld(STEP_BYTES) : piece;
+                assertThat(step).hasSizeBetween(1, STEP_BYTES / TAIL_BYTES);
+                synced += step.size();
                 unsynced.onSynced(step);
                 syncs++;
             }
             assertThat(syncs).isLessThanOrEqualTo(2);
-            assertThat(sequence - unsynced.oldestSequence(sequence))
-                    .isLessThan(2L * FRAMES_OF_A_FILE);
+            assertThat(sequence - unsynced.oldestSequence(sequence)).isLessThan(FRAMES_MAX);
+            assertThat(unsynced.takeUrgent()).isEmpty();
         }
+        long megabytes = sequence * TAIL_BYTES >> 20;
+        assertThat((long) synced)
+                .as("one sync for each piece, and for each log in 128 MB")
+                .isLessThanOrEqualTo(megabytes + logs * megabytes / 128);
     }
 
     @Test
     void aCheckpointerThatIsBehindSyncsManySegmentsAtOnce() throws IOException {
         create(1000);
-        while (sequence < 1.9 * FRAMES_OF_A_FILE) {
+        while (sequence < 0.95 * FRAMES_MAX) {
             commit();
         }
 
-        assertThat(unsynced.takeOld()).hasSize(SegmentSyncs.STEP_SEGMENTS);
+        assertThat(unsynced.takeUrgent()).hasSize(SegmentSyncs.STEP_SEGMENTS);
     }
 
     @Test

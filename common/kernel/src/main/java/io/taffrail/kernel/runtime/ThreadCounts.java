@@ -22,6 +22,21 @@ public record ThreadCounts(int cores, long heapBytes) {
         return Math.clamp(cores / 2, Math.min(cores, SMALL_HEAP_THREADS), limit());
     }
 
+    /** Whether a larger heap would give it more threads. */
+    public boolean isLimitedByHeap() {
+        return partitionLoops() < unlimited().partitionLoops();
+    }
+
+    /** The heap that allows all threads, in units of the JVM's {@code g}. */
+    public int wantedHeapGigabytes() {
+        return (int)
+                Math.ceilDiv(unlimited().partitionLoops() * HEAP_BYTES_PER_THREAD, 1_000_000_000);
+    }
+
+    private ThreadCounts unlimited() {
+        return new ThreadCounts(cores, Long.MAX_VALUE);
+    }
+
     private int limit() {
         return Math.clamp(heapBytes / HEAP_BYTES_PER_THREAD, SMALL_HEAP_THREADS, THREADS_MAX);
     }

@@ -23,5 +23,10 @@ class ThreadCountsTest {
 
         assertThat(counts.partitionLoops()).isEqualTo(loops);
         assertThat(counts.networkThreads()).isEqualTo(network);
+        assertThat(counts.isLimitedByHeap()).isEqualTo(cores == 32 && heapMb < 8192);
+        assertThat(
+                        new ThreadCounts(cores, (long) counts.wantedHeapGigabytes() << 30)
+                                .isLimitedByHeap())
+                .isFalse();
     }
 }

@@ -1,10 +1,12 @@
 package io.taffrail.protocol.client;
 
+import io.taffrail.kernel.runtime.ThreadCounts;
+
 /**
  * Limits for connections to other nodes.
  *
  * @param clientId the client id that the peer sees in its logs
- * @param ioThreads the number of event loops for all connections
+ * @param ioThreads the number of event loops for the connections that carry records
  * @param connectTimeoutMs the timeout of a connection attempt
  * @param requestTimeoutMs the timeout of a request; it also closes the connection, because
  *     responses arrive in order
@@ -20,7 +22,13 @@ public record ClientConfig(
         int inFlightMax) {
 
     public static ClientConfig named(String clientId) {
-        return new ClientConfig(clientId, 1, 2_000, 30_000, 128 * 1024 * 1024, 1_024);
+        return new ClientConfig(
+                clientId,
+                ThreadCounts.OF_PROCESS.partitionLoops(),
+                2_000,
+                30_000,
+                128 * 1024 * 1024,
+                1_024);
     }
 
     public ClientConfig withInFlightMax(int requests) {

@@ -73,8 +73,8 @@ public enum LanePurpose {
     /** Large fetches that do not wait. */
     LARGE_READ(4),
 
-/** Fetches and lookups by time that wait for the broker's disk. */
-DISK_READ(4),
+    /** Fetches and lookups by time that wait for the broker's disk. */
+    DISK_READ(4),
 
     /** Fetches that wait for records; one lane for each isolation level. */
     LONG_POLL(2),
@@ -127,6 +127,28 @@ DISK_READ(4),
      */
     LanePurpose(int count) {
         lanes = IntStream.range(0, count).mapToObj(i -> new Lane(this, i)).toArray(Lane[]::new);
+    }
+
+    /** Whether its requests or responses can be full of records. */
+    boolean carriesRecords() {
+        return switch (this) {
+            case REPLICATION,
+                    CATCH_UP,
+                    PEER_READ,
+                    DEAD_LETTER,
+                    PRODUCE,
+                    ONE_WAY_PRODUCE,
+                    TRANSACTIONAL_PRODUCE,
+                    READ,
+                    LARGE_READ,
+                    DISK_READ,
+                    LONG_POLL,
+                    QUEUE,
+                    QUEUE_WATCH,
+                    KEYED_WRITE ->
+                    true;
+            default -> false;
+        };
     }
 
     /** The lane of a purpose that has only one. */

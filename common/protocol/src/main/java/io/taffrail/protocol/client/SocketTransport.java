@@ -27,8 +27,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,12 @@ final class SocketTransport implements Transport {
     private final Function<NodeAddress, PeerSecurity> security;
     private final Function<NodeAddress, List<Integer>> expectedIds;
     private final EventLoopGroup group;
+
+    /** Carries no records, so that heartbeats never wait for them. */
+    private final EventLoop controlLoop;
+
+    private final List<EventLoop> recordLoops;
+    private final AtomicInteger loopsGiven = new AtomicInteger();
 
     /** Netty would resolve names on the event loop, which also carries the heartbeats. */
     private final ExecutorService lookups;
@@ -72,7 +80,9 @@ final class SocketTransport implements Transport {
                                 .daemon()
                                 .name(config.clientId() + "-lookup-", 0)
                                 .factory());
-        this.group = NettyTransport.group(config.ioThreads(), config.clientId() + "-io");
+        this.group = NettyTransport.group(1 + config.ioThreads(), config.clientId() + "-io");
+        this.controlLoop = group.next();
+        this.recordLoops = Stream.generate(group::next).limit(config.ioThreads()).toList();
     }
 
     @Override
@@ -109,7 +119,20 @@ final class SocketTransport implements Transport {
 
     @Override
     public TimedExecutor eventLoop() {
-        return NettyTransport.timed(group.next());
+        return NettyTransport.timed(recordLoop(loopsGiven.getAndIncrement()));
+    }
+
+    /** The lanes of one purpose to one node get different loops, as far as there are enough. */
+    private EventLoop loopOf(Key key) {
+        LanePurpose purpose = key.lane().purpose();
+        return purpose.carriesRecords()
+                ? recordLoop(
+                        key.address().hashCode() + purpose.name().hashCode() + key.lane().index())
+                : controlLoop;
+    }
+
+    private EventLoop recordLoop(int number) {
+        return recordLoops.get(Math.floorMod(number, recordLoops.size()));
     }
 
     private static NodeUnavailable closed(NodeAddress address) {
@@ -117,7 +140,7 @@ final class SocketTransport implements Transport {
     }
 
     private NodeConnection open(Key key) {
-        EventLoop loop = group.next();
+        EventLoop loop = loopOf(key);
         PeerSecurity peerSecurity = security.apply(key.address());
         var connection =
                 new NodeConnection(

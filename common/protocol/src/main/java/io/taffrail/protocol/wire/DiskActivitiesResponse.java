@@ -6,8 +6,9 @@ import java.util.List;
  * What has used a broker's disks since it started.
  *
  * @param stopwatchMs the broker's monotonic time
+ * @param cores available to its process
  */
-public record DiskActivitiesResponse(long stopwatchMs, List<Activity> activities)
+public record DiskActivitiesResponse(long stopwatchMs, List<Activity> activities, int cores)
         implements FieldMessage {
     /** The totals of all disks. */
     public record Activity(String name, long steps, long bytes, long waitUs) {

@@ -86,7 +86,8 @@ final class BrokerLookup {
                 page.total(),
                 page.items(),
                 stats == null ? null : stats.jvm(),
-                stats == null ? null : stats.requests());
+                stats == null ? null : stats.requests(),
+                polls.cores(channel.id()));
     }
 
     /** Empty while the broker does not respond. */

@@ -107,6 +107,12 @@ final class BrokerPolls {
                                 _ -> disks.remove(id)));
     }
 
+    /** Null if the broker does not report them. */
+    @Nullable Integer cores(int brokerId) {
+        DiskSample sample = disks.get(brokerId);
+        return sample == null ? null : sample.totals().cores();
+    }
+
     /** Empty if the broker does not report them. */
     List<DiskSample.Rate> diskRates(int brokerId) {
         DiskSample sample = disks.get(brokerId);

@@ -12,12 +12,14 @@ public final class BrokerViews {
      * @param total how many of the broker's replicas match, on all pages
      * @param jvm null while the broker does not report it
      * @param requests the APIs used in the last minute, the busiest first; null when not measured
+     * @param cores available to the broker; null while it does not report them
      */
     public record BrokerDetail(
             int total,
             List<HostedReplica> items,
             @Nullable BrokerJvm jvm,
-            @Nullable List<RequestTimes> requests) {}
+            @Nullable List<RequestTimes> requests,
+            @Nullable Integer cores) {}
 
     /**
      * @param leader null for an offline partition

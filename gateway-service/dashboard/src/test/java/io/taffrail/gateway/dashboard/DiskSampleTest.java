@@ -15,7 +15,8 @@ class DiskSampleTest {
                 stopwatchMs,
                 List.of(
                         new Activity("read", reads, 1_000 * reads, 3_000 * reads),
-                        new Activity("upload", 0, 0, 0)));
+                        new Activity("upload", 0, 0, 0)),
+                2);
     }
 
     @Test

@@ -18,10 +18,10 @@ import io.taffrail.protocol.records.CommittedBatches;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
 import io.taffrail.protocol.wire.ErrorDetail;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -30,7 +30,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * Sends Fetch requests to partition leaders. A broker responds in order, so small reads, large reads, reads from its disk and the long polls of each isolation level have separate connections.
+ * Sends Fetch requests to partition leaders. A broker responds in order, so small reads, large
+ * reads, reads from its disk and the long polls of each isolation level have separate connections.
  */
 final class WireFetches {
 
@@ -39,16 +40,15 @@ final class WireFetches {
     private final NodeClient client;
     private final Leaders leaders;
     private final Clock clock;
-    private final TimedExecutor thread;
+
     private final DownloadPauses pauses;
-    private final Map<Broker, LongPolls> polls = new HashMap<>();
+    private final Map<Broker, Port> ports = new ConcurrentHashMap<>();
 
     WireFetches(NodeClient client, Leaders leaders, Clock clock) {
         this.client = client;
         this.leaders = leaders;
         this.clock = clock;
-        this.thread = client.eventLoop();
-        this.pauses = new DownloadPauses(thread, clock);
+        this.pauses = new DownloadPauses(client.eventLoop(), clock);
     }
 
     CompletableFuture<CallResult<Fetched>> fetch(
@@ -105,15 +105,13 @@ final class WireFetches {
     }
 
     private CompletableFuture<CallResult<Fetched>> longPoll(Poll poll, Isolation isolation) {
+        Port port =
+                ports.computeIfAbsent(
+                        new Broker(
+                                poll.leader().duty().nodeId(), poll.leader().address(), isolation),
+                        Port::new);
         try {
-            thread.execute(() ->
-                    polls.computeIfAbsent(
-                                    new Broker(
-                                            poll.leader().duty().nodeId(),
-                                            poll.leader().address(),
-                                            isolation),
-                                    broker -> new LongPolls(new Port(broker), isolation, clock))
-                            .add(poll));
+            port.thread.execute(() -> port.polls.add(poll));
         } catch (RejectedExecutionException stopped) {
             poll.result()
                     .complete(
@@ -132,19 +130,26 @@ final class WireFetches {
      */
     private CompletableFuture<CallResult<Fetched>> fetchNow(
             Poll poll, Isolation isolation, int waitMs) {
-LanePurpose purpose = poll.maxBytes() > SMALL_BYTES_MAX ? LanePurpose.LARGE_READ : LanePurpose.READ;
-return fetchOn(purpose, poll, isolation, waitMs).thenCompose(cached -> cached.fold(fetched -> fetched.highWatermark() < 0, _ -> false)
-? fetchOn(LanePurpose.DISK_READ, poll, isolation, waitMs) : CompletableFuture.completedFuture(cached)); }
+        LanePurpose purpose =
+                poll.maxBytes() > SMALL_BYTES_MAX ? LanePurpose.LARGE_READ : LanePurpose.READ;
+        return fetchOn(purpose, poll, isolation, waitMs)
+                .thenCompose(cached ->
+                        cached.fold(fetched -> fetched.highWatermark() < 0, _ -> false)
+                                ? fetchOn(LanePurpose.DISK_READ, poll, isolation, waitMs)
+                                : CompletableFuture.completedFuture(cached));
+    }
 
-/** Without a minimum size, a broker reports no offsets instead of waiting for its disk. */
-private CompletableFuture<CallResult<Fetched>> fetchOn(LanePurpose purpose, Poll poll, Isolation isolation, int waitMs) {
+    /** Without a minimum size, a broker reports no offsets instead of waiting for its disk. */
+    private CompletableFuture<CallResult<Fetched>> fetchOn(
+            LanePurpose purpose, Poll poll, Isolation isolation, int waitMs) {
         var topic =
                 ClientFetchSession.topic(poll.leader().topicId())
                         .setPartitions(
                                 List.of(ClientFetchSession.partition(poll.key(), poll.position())));
         var request =
                 ClientFetchSession.request(waitMs, isolation)
-                        .setMinBytes(purpose == LanePurpose.DISK_READ ? 1 : 0).setMaxBytes(poll.maxBytes())
+                        .setMinBytes(purpose == LanePurpose.DISK_READ ? 1 : 0)
+                        .setMaxBytes(poll.maxBytes())
                         .setTopics(List.of(topic));
         Lane lane = purpose.laneOf(poll.partition().hashCode());
         return send(
@@ -231,9 +236,12 @@ private CompletableFuture<CallResult<Fetched>> fetchOn(LanePurpose purpose, Poll
 
     private final class Port implements LongPolls.Port {
         private final Broker broker;
+        private final TimedExecutor thread = client.eventLoop();
+        private final LongPolls polls;
 
         Port(Broker broker) {
             this.broker = broker;
+            this.polls = new LongPolls(this, broker.isolation(), clock);
         }
 
         @Override
