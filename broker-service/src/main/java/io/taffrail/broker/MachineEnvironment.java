@@ -101,7 +101,8 @@ public record MachineEnvironment(
 
     @Override
     public TailPool newTailPool() {
-        return TailPool.ofDirectMemory(pool(NodeMemory.Use.LOG_TAILS));
+        return TailPool.ofDirectMemory(pool(NodeMemory.Use.LOG_TAILS))
+                .withSmall(TailPool.ofSmallChunks(pool(NodeMemory.Use.SMALL_LOG_TAILS)));
     }
 
     @Override

@@ -29,7 +29,8 @@ final class LogOpening {
     private final Loop loop;
     private final boolean isNewHere;
     private String lastLoggedReason = "";
-    private boolean isClosed; private boolean isInspecting;
+    private boolean isClosed;
+    private boolean isInspecting;
 
     /** An action that opens the log. */
     interface Attempt {
@@ -100,19 +101,34 @@ final class LogOpening {
         }
     }
 
-    /** Inspects the closed log in the background, and runs the action if retention has to open it. */
-void ifExpired(LogConfig config, long nowMs, Runnable action) {
-if (!isInspecting) { isInspecting = true;
-store.inBackground(() -> {
-boolean isExpired = mayBeExpired(config, nowMs);
-loop.execute(() -> { isInspecting = false; if (isExpired) { action.run(); } }); }); } }
+    /**
+     * Inspects the closed log in the background, and runs the action if retention has to open it.
+     */
+    void ifExpired(LogConfig config, long nowMs, Runnable action) {
+        if (!isInspecting) {
+            isInspecting = true;
+            store.inBackground(() -> {
+                boolean isExpired = mayBeExpired(config, nowMs);
+                loop.execute(() -> {
+                    isInspecting = false;
+                    if (isExpired) {
+                        action.run();
+                    }
+                });
+            });
+        }
+    }
 
-private boolean mayBeExpired(LogConfig config, long nowMs) {
-try { return store.exceedsRetention(id, config, nowMs); } catch (IOException e) {
-// The log was opened or deleted meanwhile, or opening it reports the failure.
-return true; } }
+    private boolean mayBeExpired(LogConfig config, long nowMs) {
+        try {
+            return store.exceedsRetention(id, config, nowMs);
+        } catch (IOException | RuntimeException e) {
+            // The log was opened or deleted meanwhile, or opening it reports the failure.
+            return true;
+        }
+    }
 
-/** The high watermark of the previous view or, without one, of the last checkpoint. */
+    /** The high watermark of the previous view or, without one, of the last checkpoint. */
     long knownHighWatermark(@Nullable PartitionView before, LogView log) {
         long known = before == null ? store.checkpointedHighWatermark(id) : before.highWatermark();
         return Math.clamp(known, log.logStartOffset(), log.endOffset());

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Iterates over the batches of a log view. It reads headers, and records only on request. */
 final class BatchCursor {
 
-    static final int SLICE_BYTES = 1 << 20;
+    private static final int SLICE_BYTES = 1 << 20;
     private static final int WINDOW_BYTES = 16 << 10;
     private static final int SMALL_BATCH_BYTES = 2 << 10;
 
@@ -22,6 +22,7 @@ final class BatchCursor {
 
     private final ReadableLog log;
     private final long endOffset;
+    private final int sliceBytes;
     private @Nullable ReadableFile file;
     private long sliceEnd;
     private long position;
@@ -30,6 +31,16 @@ final class BatchCursor {
     private long requestedOffset;
 
     BatchCursor(ReadableLog log, long endOffset) {
+        this(log, endOffset, SLICE_BYTES);
+    }
+
+    /** A cursor that reads nothing ahead. */
+    static BatchCursor forOneBatch(ReadableLog log) {
+        return new BatchCursor(log, log.endOffset(), 1);
+    }
+
+    private BatchCursor(ReadableLog log, long endOffset, int sliceBytes) {
+        this.sliceBytes = sliceBytes;
         this.log = log;
         this.endOffset = endOffset;
     }
@@ -53,7 +64,7 @@ final class BatchCursor {
             return true;
         }
         requestedOffset = offset;
-        if (!(log.read(offset, SLICE_BYTES, endOffset, true) instanceof LogSlice slice)
+        if (!(log.read(offset, sliceBytes, endOffset, true) instanceof LogSlice slice)
                 || slice.isEmpty()) {
             return false;
         }

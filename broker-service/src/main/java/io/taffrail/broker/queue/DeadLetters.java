@@ -247,7 +247,7 @@ final class DeadLetters {
         // Nothing removes single records from object storage, so that needs no download.
         boolean isUploaded = offset >= queue.view().startOffset() && offset < log.logStartOffset();
         try {
-            return isUploaded || new BatchCursor(log, log.endOffset()).hasRecord(offset)
+            return isUploaded || BatchCursor.forOneBatch(log).hasRecord(offset)
                     ? queue.state().redrive(offset, queue.hasMemory())
                     : QueueResult.failed(
                             ErrorCode.OFFSET_OUT_OF_RANGE,

@@ -9,6 +9,7 @@ import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.broker.storage.scheduler.DiskWork;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
+import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.kernel.disk.ReadableFile;
 import java.io.IOException;
 import java.util.List;
@@ -19,9 +20,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param local the part of the log that is on this broker
  * @param wake runs on any thread when such a read can be repeated
+ * @param isForCounts its reads are small and take no turns, because settlements wait behind them
  */
-record NonBlockingLog(PartitionId id, ReadableLog log, LogView local, Runnable wake)
+record NonBlockingLog(
+        PartitionId id, ReadableLog log, LogView local, Runnable wake, boolean isForCounts)
         implements ReadableLog {
+    private static final int COUNTED_BYTES_MAX = 16 << 10;
+
+    NonBlockingLog(PartitionId id, ReadableLog log, LogView local, Runnable wake) {
+        this(id, log, local, wake, false);
+    }
+
     private enum Kind {
         BATCHES,
         RECORDS,
@@ -29,12 +38,16 @@ record NonBlockingLog(PartitionId id, ReadableLog log, LogView local, Runnable w
         TIME
     }
 
-    private record Load(PartitionId id, Kind kind, long from) {}
+    private record Load(PartitionId id, Kind kind, long from, boolean isForCounts) {}
 
     private <T extends @Nullable Object> T attempt(Kind kind, long from, DiskWork<T> read)
             throws IOException {
-        DiskActivity activity = kind == Kind.TIME ? DiskActivity.READ : local.activityAt(from);
-        return local.coldReads().attempt(new Load(id, kind, from), activity, read, read, wake);
+        DiskActivity activity =
+                isForCounts
+                        ? DiskActivity.TAIL_READ
+                        : kind == Kind.TIME ? DiskActivity.READ : local.activityAt(from);
+        return local.coldReads()
+                .attempt(new Load(id, kind, from, isForCounts), activity, read, read, wake);
     }
 
     @Override
@@ -53,7 +66,12 @@ record NonBlockingLog(PartitionId id, ReadableLog log, LogView local, Runnable w
         return attempt(
                 Kind.BATCHES,
                 startOffset,
-                () -> log.read(startOffset, maxBytes, upToOffset, minOneBatch));
+                () ->
+                        log.read(
+                                startOffset,
+                                isForCounts ? Math.min(maxBytes, COUNTED_BYTES_MAX) : maxBytes,
+                                upToOffset,
+                                minOneBatch));
     }
 
     @Override
@@ -92,5 +110,16 @@ record NonBlockingLog(PartitionId id, ReadableLog log, LogView local, Runnable w
     @Override
     public @Nullable TimestampOffset maxTimestamp() throws IOException {
         return this.<@Nullable TimestampOffset>attempt(Kind.TIME, -1, log::maxTimestamp);
+    }
+
+    /** Like {@link #lookupByTimestamp}, but it downloads no records. */
+    @Nullable TimestampOffset estimateByTimestamp(long timestamp) throws IOException {
+        return this.<@Nullable TimestampOffset>attempt(
+                Kind.TIME,
+                timestamp,
+                () ->
+                        log instanceof TieredLog tiered
+                                ? tiered.estimateByTimestamp(timestamp)
+                                : local.lookupByTimestamp(timestamp));
     }
 }

@@ -198,7 +198,9 @@ final class Queue {
             isWatching = true;
             partition.pendingFetches().add(wake);
         }
-        if (publishedMs + TIMER_MS_MAX <= nowMs && counts(onLoaded) instanceof QueueCounts counts) { publishedMs = nowMs; published = counts;
+        if (publishedMs + TIMER_MS_MAX <= nowMs && counts(onLoaded) instanceof QueueCounts counts) {
+            publishedMs = nowMs;
+            published = counts;
         }
         timer.at(Math.min(nowMs + TIMER_MS_MAX, Math.min(state.nextWakeMs(), delay.wakeMs)), nowMs);
         delay.cancelWake();
@@ -564,7 +566,12 @@ final class Queue {
     }
 
     /** Null if they need the disk. The retry then runs later, on any thread. */
-@Nullable QueueCounts counts(Runnable retry) { return gauge.counts(this, ports.clock().nowMs(), problem(), retry);
+    @Nullable QueueCounts counts(Runnable retry) {
+        try {
+            return gauge.counts(this, ports.clock().nowMs(), problem(), retry);
+        } catch (ColdReadException e) {
+            return null;
+        }
     }
 
     private @Nullable String problem() {

@@ -1,12 +1,10 @@
 package io.taffrail.broker.queue;
 
-import io.taffrail.broker.storage.scheduler.ColdReadException;
-import io.taffrail.broker.storage.scheduler.DiskWork;
-import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.queue.state.SharePartition;
 import io.taffrail.broker.storage.read.ReadableLog;
 import io.taffrail.broker.storage.read.TimestampOffset;
+import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.tier.NotCachedException;
 import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.broker.tier.TieredLog;
@@ -17,6 +15,16 @@ import org.jspecify.annotations.Nullable;
 /** Counts the records of one queue. */
 final class QueueGauge {
 
+    /** A count does not wait until a long aborted transaction has been read. */
+    private static final int SKIP_LOADS_MAX = 4;
+
+    private int skipLoads;
+
+    /**
+     * The time of a count that waits for the disk, so that its retry needs the same pages; or -1.
+     */
+    private long pendingMs = -1;
+
     private long oldestOffset = -1;
     private long oldestMs = -1;
 
@@ -26,51 +34,47 @@ final class QueueGauge {
     /** Where the delayed records began at the last successful lookup. */
     private long dueEnd;
 
-    /** See {@link Queue#counts}. */
-@Nullable QueueCounts counts(Queue queue, long wallMs, @Nullable String problem, Runnable retry) {
-LogView log = queue.view().log();
-long startOffset = queue.state().startOffset();
-long delayMs = queue.state().settings().delayMs();
-DiskWork<Boolean> load = () -> {
-if (delayMs > 0) { var _ = log.lookupByTimestamp(wallMs - delayMs); }
-return new BatchCursor(log, log.endOffset()).moveTo(startOffset); };
-try {
-return log.coldReads().attempt(this, log.activityAt(startOffset), () -> read(queue, wallMs, problem), load, retry);
-} catch (IOException cold) { return null; } }
-
-private QueueCounts read(Queue queue, long wallMs, @Nullable String problem) throws ColdReadException {
+    QueueCounts counts(Queue queue, long wallMs, @Nullable String problem, Runnable retry)
+            throws ColdReadException {
         PartitionView view = queue.view();
         SharePartition state = queue.state();
         long endOffset = QueueScan.endOffset(view, state.settings());
         if ((oldestOffset != state.startOffset() || oldestMs < 0)
                 && unreadableOffset != state.startOffset()) {
-            findOldest(queue, endOffset);
+            findOldest(queue, endOffset, retry);
         }
+        pendingMs = pendingMs < 0 ? wallMs : pendingMs;
         long delayMs = state.settings().delayMs();
         try {
-            TimestampOffset young = delayMs == 0 ? null : firstNotOlder(view, wallMs - delayMs);
+            TimestampOffset young =
+                    delayMs == 0
+                            ? null
+                            : nonBlocking(queue, view.records(), retry)
+                                    .estimateByTimestamp(pendingMs - delayMs);
             dueEnd = young == null ? endOffset : young.offset();
-        } catch (ColdReadException e) { throw e; } catch (IOException e) {
+        } catch (ColdReadException e) {
+            throw e;
+        } catch (IOException e) {
             queue.partition.onUnreadable(e);
             dueEnd = Math.max(dueEnd, state.startOffset());
         }
+        pendingMs = -1;
+        skipLoads = 0;
         return state.counts(view.leaderEpoch(), dueEnd, endOffset, oldestMs, problem);
     }
 
-    /** A count is not worth a download. */
-    private static @Nullable TimestampOffset firstNotOlder(PartitionView view, long timestamp)
-            throws IOException {
-        return view.records() instanceof TieredLog tiered
-                ? tiered.estimateByTimestamp(timestamp)
-                : view.log().lookupByTimestamp(timestamp);
+    private static NonBlockingLog nonBlocking(Queue queue, ReadableLog log, Runnable retry) {
+        return new NonBlockingLog(queue.partition.id(), log, queue.view().log(), retry, true);
     }
 
-    private void findOldest(Queue queue, long endOffset) throws ColdReadException {
+    private void findOldest(Queue queue, long endOffset, Runnable retry) throws ColdReadException {
         oldestMs = -1;
         try {
-            oldestMs = readOldest(queue, endOffset);
+            oldestMs = readOldest(queue, endOffset, retry);
             oldestOffset = queue.state().startOffset();
-        } catch (ColdReadException e) { throw e; } catch (IOException e) {
+        } catch (ColdReadException e) {
+            throw e;
+        } catch (IOException e) {
             queue.partition.onUnreadable(e);
             if (e instanceof RemoteStorageException remote && remote.isPermanent()) {
                 unreadableOffset = queue.state().startOffset();
@@ -78,17 +82,22 @@ private QueueCounts read(Queue queue, long wallMs, @Nullable String problem) thr
         }
     }
 
-    private static long readOldest(Queue queue, long endOffset) throws IOException {
+    private long readOldest(Queue queue, long endOffset, Runnable retry) throws IOException {
         ReadableLog log = queue.view().records();
+        ReadableLog cached = nonBlocking(queue, TieredLog.cachedOnly(log), retry);
         try {
             // Otherwise a transaction marker would count as the oldest record.
-            queue.scan(TieredLog.cachedOnly(log)).skipEmptyBatches();
+            queue.scan(cached).skipEmptyBatches();
+        } catch (ColdReadException e) {
+            if (skipLoads++ < SKIP_LOADS_MAX) {
+                throw e;
+            }
         } catch (NotCachedException e) {
             // The oldest record can be in another block.
         }
         long offset = queue.state().startOffset();
         try {
-            var cursor = new BatchCursor(TieredLog.cachedOnly(log), endOffset);
+            var cursor = new BatchCursor(cached, endOffset);
             return cursor.moveTo(offset) && !cursor.header.isControl()
                     ? cursor.header.maxTimestamp()
                     : -1;

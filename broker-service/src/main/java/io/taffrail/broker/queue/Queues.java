@@ -219,6 +219,12 @@ public final class Queues {
 
     /** One result for each item. */
     public CompletableFuture<List<QueueResult>> execute(QueueCommand command) {
+        return command.action() == Action.REDRIVE && command.rejection() == null
+                ? loadRecords(command).thenCompose(_ -> executeItems(command))
+                : executeItems(command);
+    }
+
+    private CompletableFuture<List<QueueResult>> executeItems(QueueCommand command) {
         Rejection unsupported = QueueStateTopic.unsupported(image());
         Rejection rejection = unsupported != null ? unsupported : command.rejection();
         List<CompletableFuture<QueueResult>> results =
@@ -237,8 +243,7 @@ public final class Queues {
         Item item = command.items().get(index);
         var key = new QueueKey(command.group(), command.topicId(), item.partition());
         return switch (command.action()) {
-            case DESCRIBE ->
-                    describe(key);
+            case DESCRIBE -> describe(key);
             case CREATE -> create(key, item.offset());
             case RESET -> change(key, Creation.EARLIEST, queue -> queue.reset(item.offset()));
             case IMPORT ->
@@ -250,7 +255,7 @@ public final class Queues {
                                             command.snapshots().get(index), item.token()));
             case DELETE -> delete(key);
             case REDRIVE ->
-                    redrive(key, item.offset());
+                    change(key, Creation.NONE, queue -> queue.deadLetters.redrive(item.offset()));
             case ACCEPT, RELEASE, RETURN, REJECT, RENEW -> {
                 var acknowledgement =
                         new Acknowledgement(
@@ -273,21 +278,45 @@ public final class Queues {
     }
 
     private CompletableFuture<QueueResult> describe(QueueKey key) {
-var done = new CompletableFuture<QueueResult>();
-Runnable retry = () -> describe(key).thenAccept(done::complete);
-submit(key, Creation.NONE, queue -> {
-if (queue.counts(retry) instanceof QueueCounts counts) { done.complete(new QueueResult(null, false, counts)); }
-}, error -> done.complete(QueueResult.failed(error)), done::isDone, () -> {});
-return done; }
+        var done = new CompletableFuture<QueueResult>();
+        Runnable retry =
+                () -> {
+                    if (!done.isDone()) {
+                        var _ = describe(key).thenAccept(done::complete);
+                    }
+                };
+        submit(
+                key,
+                Creation.NONE,
+                queue -> {
+                    if (queue.counts(retry) instanceof QueueCounts counts) {
+                        done.complete(new QueueResult(null, false, counts));
+                    }
+                },
+                error -> done.complete(QueueResult.failed(error)),
+                done::isDone,
+                () -> {});
+        return done;
+    }
 
-private CompletableFuture<QueueResult> redrive(QueueKey key, long offset) {
-var cached = new CompletableFuture<Boolean>();
-if (partitions.find(key.topicId(), key.partition()) instanceof Partition partition) {
-partition.whenCached(offset, BatchCursor.SLICE_BYTES, () -> cached.complete(true));
-} else { cached.complete(false); }
-return cached.thenCompose(_ -> change(key, Creation.NONE, queue -> queue.deadLetters.redrive(offset))); }
+    /** Loads the records of a redrive one at a time. Its items are then applied in their order. */
+    private CompletableFuture<Void> loadRecords(QueueCommand command) {
+        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+        for (Item item : command.items()) {
+            if (partitions.find(command.topicId(), item.partition())
+                    instanceof Partition partition) {
+                all =
+                        all.thenCompose(_ -> {
+                            var cached = new CompletableFuture<Void>();
+                            partition.whenCached(item.offset(), 1, () -> cached.complete(null));
+                            return cached;
+                        });
+            }
+        }
+        return all;
+    }
 
-/** A queue must not deliver its first records with outdated settings. */
+    /** A queue must not deliver its first records with outdated settings. */
     private CompletableFuture<QueueResult> create(QueueKey key, long metadataMs) {
         return image().recovery().times().lastMs() >= metadataMs
                 ? change(key, Creation.EARLIEST, _ -> QueueResult.DONE)

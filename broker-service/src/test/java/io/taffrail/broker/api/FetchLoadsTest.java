@@ -1,6 +1,7 @@
 package io.taffrail.broker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.storage.scheduler.ColdReads;
@@ -47,6 +48,29 @@ class FetchLoadsTest {
         loads.close();
         jobs.getFirst().run();
         assertThat(wakes).isZero();
+    }
+
+    @Test
+    void onlyALiveLoadHoldsUpAGatewaysFirstFetch() throws IOException {
+        var loads = new FetchLoads(false, MB, () -> wakes++);
+        assertThat(served(loads, 1)).isZero();
+        assertThat(loads.isWaitingBriefly()).isFalse();
+
+        assertThatThrownBy(() ->
+                        loads.attempt(
+                                disk, "tail", MB, DiskActivity.TAIL_READ, this::read, this::read))
+                .isInstanceOf(ColdReadException.class);
+        assertThat(loads.isWaitingBriefly()).isTrue();
+    }
+
+    @Test
+    void anActionWaitsOnlyForAColdRead() {
+        disk.whenCached(() -> 1, () -> wakes++);
+        disk.whenCached(this::read, () -> wakes++);
+        assertThat(wakes).isOne();
+
+        jobs.forEach(Runnable::run);
+        assertThat(wakes).isEqualTo(2);
     }
 
     private int served(FetchLoads loads, int partitions) throws IOException {

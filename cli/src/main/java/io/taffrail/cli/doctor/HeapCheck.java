@@ -6,6 +6,7 @@ import io.taffrail.kernel.runtime.ThreadCounts;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Finds the brokers whose heap is too small to use their cores. */
 final class HeapCheck {
@@ -17,7 +18,11 @@ final class HeapCheck {
         try {
             var results = new ArrayList<StepResult>();
             for (String id : gateway.get("/ui/v1/nodes").path("brokers").propertyNames()) {
-                results.add(of(id, gateway.get("/ui/v1/brokers/" + id + "?limit=1")));
+                results.add(
+                        of(
+                                id,
+                                gateway.find("/ui/v1/brokers/" + id + "?limit=1")
+                                        .orElse(MissingNode.getInstance())));
             }
             return results;
         } catch (CommandFailure e) {
@@ -47,7 +52,7 @@ final class HeapCheck {
                                 threads.cores(),
                                 threads.heapBytes() >> 20,
                                 threads.partitionLoops()),
-                "For more throughput, restart it with TAFFRAIL_HEAP=%dg and TAFFRAIL_DIRECT_MEMORY=%<dg. See docs/guides/sizing.md."
+                "For more throughput, give all brokers at least TAFFRAIL_HEAP=%dg and TAFFRAIL_DIRECT_MEMORY=%<dg. See docs/guides/sizing.md."
                         .formatted(threads.wantedHeapGigabytes()));
     }
 }

@@ -114,7 +114,8 @@ final class SimEnvironment implements BrokerEnvironment {
 
     @Override
     public TailPool newTailPool() {
-        return new TailPool(64, new SharedPool(2048), ByteBuffer::allocate);
+        return new TailPool(64, new SharedPool(2048), ByteBuffer::allocate)
+                .withSmall(new TailPool(96, new SharedPool(1536), ByteBuffer::allocate));
     }
 
     @Override

@@ -215,7 +215,12 @@ final class GroupCommitSimulation {
                                 0,
                                 new OpenFiles(100),
                                 Runnable::run,
-                                new TailPool(chunkBytes, poolMemory, ByteBuffer::allocate)));
+                                new TailPool(chunkBytes, poolMemory, ByteBuffer::allocate)
+                                        .withSmall(
+                                                new TailPool(
+                                                        4 * chunkBytes,
+                                                        poolMemory,
+                                                        ByteBuffer::allocate))));
         disk.capacityBytes(Long.MAX_VALUE);
         wasFull = false;
         JournalReplay.Replayed replayed = directory.replayed();

@@ -102,7 +102,12 @@ final class Stage {
                                 reserveBytes,
                                 new OpenFiles(openFilesMax),
                                 Runnable::run,
-                                new TailPool(64, new SharedPool(poolBytes), ByteBuffer::allocate)));
+                                new TailPool(64, new SharedPool(poolBytes), ByteBuffer::allocate)
+                                        .withSmall(
+                                                new TailPool(
+                                                        128,
+                                                        new SharedPool(poolBytes),
+                                                        ByteBuffer::allocate))));
         if (directory.replayed().bytes() > 0) {
             mark(Mark.PUT_BACK);
         }

@@ -413,7 +413,7 @@ public final class Journal {
         if (!syncInTurns(piece)) {
             return false;
         }
-        piece.getFirst().segment().expectPieces(size.pieceBytes());
+        piece.getFirst().expectMore(size.pieceBytes());
         return true;
     }
 
@@ -421,11 +421,21 @@ public final class Journal {
     public boolean syncOld() throws IOException {
         List<Backlog> step = unsynced.takeUrgent();
         if (step.isEmpty()) {
-            return syncInTurns(unsynced.takeOld(disk.scheduler().stepBytes()));
+            step = unsynced.takeOld(disk.scheduler().stepBytes());
+            syncInTurns(step);
+        } else {
+            syncAtOnce(step);
         }
+        for (Backlog each : step) {
+            each.expectMore(size.pieceBytes());
+        }
+        return !step.isEmpty();
+    }
+
+    private void syncAtOnce(List<Backlog> step) throws IOException {
         // The journal is nearly full, so commits are about to wait for these.
         long bytes = step.stream().mapToLong(each -> each.segment().unwrittenBytes()).sum();
-        return disk.scheduler().call(DiskActivity.COMMIT, bytes, () -> sync(step));
+        disk.scheduler().call(DiskActivity.COMMIT, bytes, () -> sync(step));
     }
 
     /** Never call it with the lock, because commits would wait for its turns. */

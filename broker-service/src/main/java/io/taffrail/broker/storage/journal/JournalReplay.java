@@ -118,6 +118,8 @@ public final class JournalReplay {
         }
         restorePending();
         makeDurable();
+        // Their logs may never be opened again.
+        segments.forEach(disk::releasePreallocated);
         return new Replayed(frames.size(), bytes, damage, invalidSequences.contains(last + 1));
     }
 

@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.journal;
 
 import io.taffrail.broker.storage.segment.Segment;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +22,8 @@ import java.util.function.Predicate;
  * <p>Thread-safe. It has its own lock, because the journal's is held during a commit.
  */
 final class UnsyncedSegments {
+    /** Below this fraction of a piece, writing behind is not worth allocating space. */
+    private static final int QUIET_DIVISOR = 128;
 
     /** The tails of a segment since its last sync began. */
     static final class Backlog {
@@ -29,6 +32,7 @@ final class UnsyncedSegments {
         private final long sequence;
         private final long position;
         private long bytes;
+        private int tails;
 
         private Backlog(String log, Segment segment, long sequence, long position) {
             this.log = log;
@@ -39,6 +43,15 @@ final class UnsyncedSegments {
 
         Segment segment() {
             return segment;
+        }
+
+        /** Prepares the segment for as much again. Call after its sync. */
+        void expectMore(int pieceBytes) throws IOException {
+            if (bytes >= pieceBytes) {
+                segment.expectPieces(pieceBytes);
+            } else if (bytes >= pieceBytes / QUIET_DIVISOR) {
+                segment.expectAppends((int) bytes, tails);
+            }
         }
     }
 
@@ -84,6 +97,7 @@ final class UnsyncedSegments {
                 pieces.add(backlog);
             }
             backlog.bytes += tail.bytes();
+            backlog.tails++;
         }
     }
 

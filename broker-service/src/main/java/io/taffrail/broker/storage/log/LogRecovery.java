@@ -47,7 +47,7 @@ public final class LogRecovery {
             BeforeTruncation beforeTruncation) {}
 
     /** A smaller segment cannot have taken much space in advance. */
-    private static final long BUSY_BYTES_MIN = 64 << 10;
+    private static final long BUSY_BYTES_MIN = 8 << 10;
 
     private final Start start;
     private final Disk disk;

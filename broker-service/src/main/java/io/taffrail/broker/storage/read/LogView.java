@@ -1,6 +1,5 @@
 package io.taffrail.broker.storage.read;
 
-import io.taffrail.broker.storage.scheduler.DiskWork;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
@@ -8,6 +7,7 @@ import io.taffrail.broker.storage.read.ReadResult.OutOfRange;
 import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.storage.scheduler.ColdReads;
 import io.taffrail.broker.storage.scheduler.DiskActivity;
+import io.taffrail.broker.storage.scheduler.DiskWork;
 import io.taffrail.broker.storage.segment.AbortedIndex;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.broker.storage.segment.BatchScanner;
@@ -110,17 +110,26 @@ public final class LogView implements ReadableLog {
     }
 
     /** Runs the action when these bytes are cached: at once, or later on a worker. */
-public void whenCached(long offset, int bytes, Runnable action) {
-DiskWork<ReadResult> read = () -> read(offset, bytes, endOffset, true);
-try {
-coldReads().attempt(new Object(), activityAt(offset), read, read, action);
-} catch (ColdReadException e) { return;
-} catch (IOException e) {
-// The action meets the same failure, and reports it.
-}
-action.run(); }
+    public void whenCached(long offset, int bytes, Runnable action) {
+        coldReads().whenCached(DiskWork.of(() -> touch(offset, bytes)), action);
+    }
 
-/** The activity of a client that reads from that offset, estimated without the disk. */
+    private void touch(long offset, int bytes) throws IOException {
+        long from = Math.max(offset, logStartOffset);
+        for (int left = bytes;
+                left > 0
+                        && from < endOffset
+                        && read(from, left, endOffset, true) instanceof LogSlice slice;
+                left -= slice.sizeInBytes()) {
+            var _ = abortedIn(slice, endOffset);
+            from =
+                    slice.position() + slice.sizeInBytes() < sizeOf(slotOf(from))
+                            ? endOffset
+                            : endOffsetOf(slotOf(from));
+        }
+    }
+
+    /** The activity of a client that reads from that offset, estimated without the disk. */
     public DiskActivity activityAt(long offset) {
         long baseOffset = segments[segments.length - 1].baseOffset();
         boolean isNearEnd =

@@ -83,6 +83,23 @@ public final class ColdReads {
                 : ScopedValue.where(CACHED_ONLY, true).call(read::call);
     }
 
+    /**
+     * Runs the action when a small read needs no disk: at once, or on a worker that takes no turn.
+     */
+    public void whenCached(DiskWork<?> read, Runnable action) {
+        try {
+            var _ = ifCached(read);
+        } catch (ColdReadException e) {
+            workers.computeIfAbsent(
+                            DiskActivity.TAIL_READ, Objects.requireNonNull(scheduling.readers()))
+                    .execute(() -> run(DiskActivity.TAIL_READ, read, action));
+            return;
+        } catch (IOException e) {
+            // The action meets the same failure, and reports it.
+        }
+        action.run();
+    }
+
     /** False unless it is being loaded. */
     private synchronized boolean join(Load load, Runnable wake) {
         claim(load);
@@ -101,7 +118,8 @@ public final class ColdReads {
             return false;
         }
         if (!loading.containsKey(load)) {
-            worker.execute(() -> run(load, work));
+            worker.execute(
+                    () -> run(load.activity, work, () -> finish(load).forEach(Runnable::run)));
         }
         loading.computeIfAbsent(load, _ -> new LinkedHashSet<>()).add(wake);
         return true;
@@ -117,13 +135,13 @@ public final class ColdReads {
         }
     }
 
-    private void run(Load load, DiskWork<?> work) {
+    private static void run(DiskActivity activity, DiskWork<?> work, Runnable afterwards) {
         try {
-            var _ = load.activity.call(work);
+            var _ = activity.call(work);
         } catch (IOException | RuntimeException e) {
             // The repeated read meets the same failure, and reports it.
         } finally {
-            finish(load).forEach(Runnable::run);
+            afterwards.run();
         }
     }
 

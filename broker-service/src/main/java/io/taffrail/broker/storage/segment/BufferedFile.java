@@ -30,9 +30,13 @@ import org.jspecify.annotations.Nullable;
 final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
     private static final int PIECES_AHEAD_MIN = 2;
     private static final int PIECES_AHEAD_MAX = 8;
+    private static final int COLLECTED_APPENDS_MIN = 4;
 
     /** Without a piece for that many ticks, the log is no longer busy. */
     private static final int IDLE_TICKS_MAX = 10;
+
+    /** A slow file acts only on one of this many ticks. */
+    private static final int SLOW_TICKS = 10;
 
     /** How long pieces go through the page cache after a reader was behind. */
     private static final int CACHED_TICKS = 4;
@@ -57,6 +61,11 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
     private static final class Busy {
         final TailChunks chunks;
 
+        /** Whether it only collects small appends for the page cache. */
+        final boolean isSlow;
+
+        final long heldBytesMax;
+
         /** The file's size when it became busy. */
         final long firstPosition;
 
@@ -64,11 +73,14 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         long allocatedPosition;
         long writtenPosition;
 
+        int ticks;
         int idleTicks;
         int cachedTicks;
 
-        Busy(TailChunks chunks, long firstPosition) {
-            this.chunks = chunks;
+        Busy(TailPool pool, boolean isSlow, long firstPosition) {
+            this.chunks = new TailChunks(pool);
+            this.isSlow = isSlow;
+            this.heldBytesMax = isSlow ? pool.keptBytes() : Long.MAX_VALUE;
             this.firstPosition = firstPosition;
         }
     }
@@ -88,11 +100,35 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
      * @param sizeBytes about the size of this file
      */
     void expectPieces(long sizeBytes, int pieceBytes) throws IOException {
+        expect(sizeBytes, pieceBytes, busyFiles().pool(), false);
+    }
+
+    /**
+     * The same for a file that has grown by less than a piece between two syncs. Every write to a
+     * file changes its inode, which the file system then includes in the syncs of all others.
+     */
+    void expectAppends(long sizeBytes, int grownBytes, int appends) throws IOException {
+        TailPool pool = busyFiles().pool().small();
+        if (pool != null
+                && isActive()
+                && grownBytes / appends <= pool.keptBytes() / COLLECTED_APPENDS_MIN) {
+            expect(sizeBytes, grownBytes, pool, true);
+        }
+    }
+
+    /** Allocating for an idle file would be useless, and change its modification time. */
+    private synchronized boolean isActive() {
+        return busy != null || ticksUntilTrim > 0;
+    }
+
+    private void expect(long sizeBytes, int pieceBytes, TailPool pool, boolean isSlow)
+            throws IOException {
         long aheadBytes =
                 Math.clamp(sizeBytes / pieceBytes, PIECES_AHEAD_MIN, PIECES_AHEAD_MAX)
                         * (long) pieceBytes;
-        boolean isWanted = !isSealed && !disk.volume().space().isScarce() && busyFiles().prepare();
-        Busy now = isWanted ? markBusy() : null;
+        boolean isWanted =
+                !isSealed && !disk.volume().space().isScarce() && busyFiles().prepare(isSlow);
+        Busy now = isWanted ? markBusy(pool, isSlow) : null;
         if (now == null) {
             return;
         }
@@ -107,11 +143,18 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         }
     }
 
-    private synchronized @Nullable Busy markBusy() throws IOException {
+    private synchronized @Nullable Busy markBusy(TailPool pool, boolean isSlow) throws IOException {
         try {
+            if (busy instanceof Busy before && before.isSlow != isSlow) {
+                // A fast file stays so until it is idle.
+                if (isSlow) {
+                    return null;
+                }
+                writeThrough();
+            }
             if (busy == null && !file.isObsolete()) {
-                var next = new Busy(new TailChunks(busyFiles().pool()), file.size());
-                if (file.tryBeginBusy()) {
+                var next = new Busy(pool, isSlow, file.size());
+                if (file.tryBeginBusy(isSlow)) {
                     busy = next;
                     busyFiles().add(this);
                 }
@@ -163,6 +206,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
                 now.writtenPosition = position;
             }
             return position + bytes <= now.allocatedPosition
+                    && position + bytes - now.writtenPosition <= now.heldBytesMax
                     && now.chunks.add(position, buffers, count, bytes);
         }
     }
@@ -247,7 +291,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         TailPool pool = busyFiles().pool();
         // An append that finds no room would wait for the disk, and its whole loop with it.
         boolean hasRoom = roomBytes >= 2 * (end - from) && !pool.isShort();
-        boolean isDirect = mayBypassCache && now.cachedTicks == 0 && hasRoom;
+        boolean isDirect = mayBypassCache && !now.isSlow && now.cachedTicks == 0 && hasRoom;
         if (isDirect && end - from > directBytesMax) {
             end =
                     Math.min(
@@ -296,6 +340,12 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         }
         now.cachedTicks =
                 disk.takeLaggingReader() ? CACHED_TICKS : Math.max(0, now.cachedTicks - 1);
+        if (now.isSlow
+                && ++now.ticks % SLOW_TICKS != 0
+                && !isSealed
+                && !disk.volume().space().isScarce()) {
+            return;
+        }
         if (isSealed || now.idleTicks >= IDLE_TICKS_MAX || disk.volume().space().isScarce()) {
             writeThrough();
         } else if (now.idleTicks++ > 0) {
@@ -320,7 +370,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         busy = null;
         now.chunks.dropBefore(Long.MAX_VALUE);
         busyFiles().remove(this);
-        file.endBusy();
+        file.endBusy(now.isSlow);
     }
 
     @Override

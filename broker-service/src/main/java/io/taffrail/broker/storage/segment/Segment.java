@@ -237,6 +237,11 @@ public final class Segment {
         records.expectPieces(sizeBytes, pieceBytes);
     }
 
+    /** Lets small appends be written together, after that growth between two syncs. Thread-safe. */
+    public void expectAppends(int grownBytes, int appends) throws IOException {
+        records.expectAppends(sizeBytes, grownBytes, appends);
+    }
+
     public DiskScheduler scheduler() {
         return disk.volume().scheduler();
     }

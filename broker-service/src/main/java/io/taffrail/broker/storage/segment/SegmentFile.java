@@ -371,23 +371,23 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
     }
 
     /** Keeps the file open until {@link #endBusy}; false if too many files are busy. */
-    boolean tryBeginBusy() throws IOException {
+    boolean tryBeginBusy(boolean isSlow) throws IOException {
         use();
-        if (disk.volume().openFiles().tryAddBusy()) {
+        if (disk.volume().openFiles().tryAddBusy(isSlow)) {
             return true;
         }
         release();
         return false;
     }
 
-    void endBusy() {
+    void endBusy(boolean isSlow) {
         try {
             Objects.requireNonNull(file).closeUncached();
         } catch (IOException e) {
             writeFailure = e;
         }
         release();
-        disk.volume().openFiles().removeBusy();
+        disk.volume().openFiles().removeBusy(isSlow);
     }
 
     /** Whether appends of that many bytes from the position on are now certain to have space. */

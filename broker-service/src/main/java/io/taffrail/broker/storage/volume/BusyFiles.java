@@ -47,8 +47,8 @@ public final class BusyFiles {
     }
 
     /** Makes memory available; false if appends must go to their files. It can take long. */
-    public boolean prepare() {
-        return isEnabled && canPreallocate() && pool.replenish();
+    public boolean prepare(boolean isSlow) {
+        return isEnabled && canPreallocate() && (isSlow || pool.replenish());
     }
 
     /** Only on a file system where logs can be busy: others return such space themselves. */

@@ -34,10 +34,12 @@ public final class OpenFiles {
     private final Semaphore pins;
     private final int busyMax;
     private int busy;
+    private final Semaphore slowFiles;
 
     public OpenFiles(int capacity) {
         this.capacity = capacity;
         this.pins = new Semaphore(capacity / 2);
+        this.slowFiles = new Semaphore(capacity / 4);
         this.busyMax = Math.max(2, capacity / 8);
     }
 
@@ -72,15 +74,22 @@ public final class OpenFiles {
         return busy;
     }
 
-    /** A busy log keeps its file open, and a second descriptor for direct writes. */
-    public synchronized boolean tryAddBusy() {
+    /** A busy log keeps its file open, and a fast one a second descriptor for direct writes. */
+    public synchronized boolean tryAddBusy(boolean isSlow) {
+        if (isSlow) {
+            return slowFiles.tryAcquire();
+        }
         boolean hasRoom = busy < busyMax;
         busy += hasRoom ? 1 : 0;
         return hasRoom;
     }
 
-    public synchronized void removeBusy() {
-        busy--;
+    public synchronized void removeBusy(boolean isSlow) {
+        if (isSlow) {
+            slowFiles.release();
+        } else {
+            busy--;
+        }
     }
 
     /** Called when the process is out of file descriptors. Returns whether a file was closed. */

@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TailPool {
     private static final int CHUNKS_PER_PAGE = 8;
+    private static final int SMALL_CHUNK_BYTES = 4 << 10;
 
     private final int pageBytes;
     private final SharedPool memory;
     private final IntFunction<ByteBuffer> pages;
     private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>();
     private long allocatedBytes;
+    private @Nullable TailPool small;
+    private boolean growsOnDemand;
 
     /**
      * @param memory the limit, which is charged for the chunks in use
@@ -29,6 +32,22 @@ public final class TailPool {
         this.pageBytes = CHUNKS_PER_PAGE * chunkBytes;
         this.memory = memory;
         this.pages = pages;
+    }
+
+    /** Adds a second pool, for logs that grow slowly. Call before any use. */
+    public TailPool withSmall(TailPool pool) {
+        small = pool;
+        pool.growsOnDemand = true;
+        return this;
+    }
+
+    /** Such a second pool. Its pages are small enough for an event loop to allocate. */
+    public static TailPool ofSmallChunks(SharedPool memory) {
+        return new TailPool(SMALL_CHUNK_BYTES, memory, ByteBuffer::allocateDirect);
+    }
+
+    public @Nullable TailPool small() {
+        return small;
     }
 
     /** A pool from which a disk can write directly. */
@@ -85,6 +104,9 @@ public final class TailPool {
      * The chunk that was used last, because the CPU may still have it cached; null if none is free.
      */
     public synchronized @Nullable ByteBuffer take() {
+        if (growsOnDemand && free.isEmpty()) {
+            replenish();
+        }
         memory.add(free.isEmpty() ? 0 : chunkBytes());
         return free.pollLast();
     }

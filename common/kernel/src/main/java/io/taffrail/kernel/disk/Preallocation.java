@@ -21,7 +21,7 @@ final class Preallocation {
     private static final int O_WRONLY_CLOEXEC = 0x80001;
     private static final int FALLOC_FL_KEEP_SIZE = 1;
 
-    /** A smaller file was never preallocated, and a smaller excess may be the file's metadata. */
+    /** A smaller file has little to return, and a smaller excess may be the file's metadata. */
     private static final long SPARE_BYTES_MIN = 1 << 20;
 
     /** Linking takes about 100 ms, so it waits for the first use. */

@@ -44,7 +44,8 @@ public final class NodeMemory {
         REMOTE_RECORDS(8, 0),
         REMOTE_INDEXES(32, 0),
         UPLOADS(16, 0),
-        LOG_TAILS(0, 16);
+        LOG_TAILS(0, 16),
+        SMALL_LOG_TAILS(0, 16);
 
         private final int heapDivisor;
         private final int directDivisor;
