@@ -1,6 +1,5 @@
 package io.taffrail.broker;
 
-import java.util.function.IntFunction;
 import io.taffrail.broker.tier.Bucket;
 import io.taffrail.objectstore.Listing;
 import io.taffrail.objectstore.RandomAccessStore;
@@ -17,6 +16,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -104,9 +104,14 @@ final class StoreBucket implements Bucket {
         return this.<byte @Nullable []>call(downloads, store -> store.get(key, position, length));
     }
 
-    @Override public CompletableFuture<@Nullable List<byte[]>> getParts(String key, long position, int length, IntFunction<List<byte[]>> memory) { return this.<@Nullable List<byte[]>>call(downloads, store -> store.getParts(key, position, length, memory)); }
+    @Override
+    public CompletableFuture<@Nullable List<byte[]>> getParts(
+            String key, long position, int length, IntFunction<List<byte[]>> memory) {
+        return this.<@Nullable List<byte[]>>call(
+                downloads, store -> store.getParts(key, position, length, memory));
+    }
 
-@Override
+    @Override
     public CompletableFuture<Listing> list(String prefix, String after) {
         return call(isMark(prefix) ? marks : cleanups, store -> store.listFolder(prefix, after));
     }

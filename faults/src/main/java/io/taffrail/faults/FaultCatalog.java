@@ -33,7 +33,8 @@ final class FaultCatalog {
         all.addAll(DiskFaults.all());
         all.addAll(FullDisks.all());
         all.addAll(TopicFaults.all());
-        all.add(SlowClients.fault()); all.add(ColdCaches.fault());
+        all.add(SlowClients.fault());
+        all.add(ColdCaches.fault());
         all.add(Diagnoses.fault());
         all.addAll(LostDisks.all());
         all.addAll(Clocks.all());

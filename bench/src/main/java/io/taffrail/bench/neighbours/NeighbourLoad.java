@@ -61,7 +61,8 @@ public final class NeighbourLoad {
                                 "replicas",
                                 "rate",
                                 "megabytes",
-                                "limit", "partitions"));
+                                "limit",
+                                "partitions"));
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine();
                 line != null && !line.equals("exit");

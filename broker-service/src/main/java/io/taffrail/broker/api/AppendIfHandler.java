@@ -87,15 +87,22 @@ public final class AppendIfHandler implements ApiHandler {
             respond.accept(errorResponse(rejection));
             return;
         }
-        var append = new PendingAppend(
+        var append =
+                new PendingAppend(
                         new AppendRequest(batch, AppendOrigin.CLIENT, peer),
                         Acks.ALL,
                         receivedNs + request.timeoutMs() * 1_000_000L,
                         () -> {},
                         result -> respond.accept(response(result)),
                         log -> isUnchanged(respond, partition, log, request.condition(), batch));
-if (request.condition().isOnWholeLog()) { partition.append(append); } else {
-partition.whenCached(request.condition().searchedTo(), SEARCHED_BYTES_MAX, () -> partition.append(append)); }
+        if (request.condition().isOnWholeLog()) {
+            partition.append(append);
+        } else {
+            partition.whenCached(
+                    request.condition().searchedTo(),
+                    SEARCHED_BYTES_MAX,
+                    () -> partition.append(append));
+        }
     }
 
     private static @Nullable Rejection validate(

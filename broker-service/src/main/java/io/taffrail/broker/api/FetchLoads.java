@@ -18,7 +18,8 @@ final class FetchLoads {
     private final boolean hasSession;
     private final int responseBytesMax;
     private int pending;
-    private long pendingBytes; private boolean isLivePending;
+    private long pendingBytes;
+    private boolean isLivePending;
 
     /**
      * @param onLoaded runs on any thread when a load has ended
@@ -32,7 +33,8 @@ final class FetchLoads {
     /** Call before the fetch reads its partitions again. */
     void beginPass() {
         pending = 0;
-        pendingBytes = 0; isLivePending = false;
+        pendingBytes = 0;
+        isLivePending = false;
     }
 
     boolean isWaiting() {
@@ -40,9 +42,11 @@ final class FetchLoads {
     }
 
     /** Whether it waits for a load that needs no turn. */
-boolean isWaitingBriefly() { return isLivePending; }
+    boolean isWaitingBriefly() {
+        return isLivePending;
+    }
 
-/** What to load of a partition. The next pass may have more room for it than this one. */
+    /** What to load of a partition. The next pass may have more room for it than this one. */
     int bytesFor(int partitionBytesMax) {
         return Math.clamp(partitionBytesMax, 0, responseBytesMax);
     }
@@ -66,7 +70,8 @@ boolean isWaitingBriefly() { return isLivePending; }
             return disk.attempt(key, activity, read, load, onLoaded);
         } catch (ColdReadException e) {
             pending++;
-            pendingBytes += bytes; isLivePending |= activity.isLive();
+            pendingBytes += bytes;
+            isLivePending |= activity.isLive();
             if (!disks.contains(disk)) {
                 disks.add(disk);
             }

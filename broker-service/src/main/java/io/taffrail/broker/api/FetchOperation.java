@@ -134,16 +134,18 @@ final class FetchOperation {
     private boolean respondIfReady(Outcome outcome) {
         boolean isReady = outcome.mustRespond || isDue;
         boolean awaitsDisk = isCachedOnly() ? loads.isWaitingBriefly() : loads.isWaiting();
-if (isReady && (outcome.bytes > 0 || !awaitsDisk)) {
+        if (isReady && (outcome.bytes > 0 || !awaitsDisk)) {
             respond(outcome);
         }
         return hasResponded;
     }
 
     /** A gateway first asks this way, on a connection that must not wait for the disk. */
-private boolean isCachedOnly() { return exchange.isFromNode() && request.minBytes() == 0; }
+    private boolean isCachedOnly() {
+        return exchange.isFromNode() && request.minBytes() == 0;
+    }
 
-private Outcome readAll() {
+    private Outcome readAll() {
         synchronized (session) {
             return read(session.toCheck());
         }
@@ -230,8 +232,10 @@ private Outcome readAll() {
                             minOneBatch,
                             reader,
                             (matched, view) -> reportFollowerProgress(position, matched, view));
-            if (partitionRead.isCold() && isCachedOnly()) { data = PartitionRead.empty(requested); }
-if (tiered != null && partitionRead.hasReachedLog()) {
+            if (partitionRead.isCold() && isCachedOnly()) {
+                data = PartitionRead.empty(requested);
+            }
+            if (tiered != null && partitionRead.hasReachedLog()) {
                 downloads = downloads == null ? new DownloadPlan() : downloads;
                 downloads.add(tiered, requested.fetchOffset());
             }

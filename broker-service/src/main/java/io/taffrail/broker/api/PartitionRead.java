@@ -60,7 +60,8 @@ final class PartitionRead {
 
     private long availableBytes;
     private boolean isStoreUnavailable;
-    private boolean isPending; private boolean isCold;
+    private boolean isPending;
+    private boolean isCold;
     private boolean hasReachedLog;
 
     /**
@@ -95,7 +96,8 @@ final class PartitionRead {
         var data = empty(requested);
         availableBytes = 0;
         isStoreUnavailable = false;
-        isPending = false; isCold = false;
+        isPending = false;
+        isCold = false;
         hasReachedLog = false;
         if (partition == null) {
             return data.setErrorCode(missing.code());
@@ -143,9 +145,11 @@ final class PartitionRead {
     }
 
     /** Whether the last read was pending because of the local disk. */
-boolean isCold() { return isCold; }
+    boolean isCold() {
+        return isCold;
+    }
 
-private PartitionData forReplica(
+    private PartitionData forReplica(
             PartitionData data,
             Partition partition,
             PartitionView view,
@@ -274,7 +278,8 @@ private PartitionData forReplica(
             }
             availableBytes = found.result instanceof LogSlice slice ? slice.availableBytes() : 0;
             return with(data, found.result, found.marker);
-        } catch (ColdReadException e) { isCold = true;
+        } catch (ColdReadException e) {
+            isCold = true;
             isPending = true;
             return data;
         } catch (NotCachedException e) {

@@ -328,9 +328,17 @@ public final class LogDirStore implements LogStore {
                 && holder.needsCleanup(name, config, nowMs);
     }
 
-    @Override public void inBackground(Runnable job) { work.deletions().execute(() -> { if (!work.isStopped()) { job.run(); } }); }
+    @Override
+    public void inBackground(Runnable job) {
+        work.deletions()
+                .execute(() -> {
+                    if (!work.isStopped()) {
+                        job.run();
+                    }
+                });
+    }
 
-@Override
+    @Override
     public long checkpointedHighWatermark(PartitionId id) {
         var name = id.name();
         LogDirectory holder = dirs.holderOf(name);

@@ -51,8 +51,10 @@ public interface LogStore {
      */
     boolean exceedsRetention(PartitionId id, LogConfig config, long nowMs) throws IOException;
 
-/** Runs disk work that no request waits for outside the loops, unless the store is closing. */
-default void inBackground(Runnable job) { job.run(); }
+    /** Runs disk work that no request waits for outside the loops, unless the store is closing. */
+    default void inBackground(Runnable job) {
+        job.run();
+    }
 
     /** The size of a log that is not open; 0 if it is missing or unreadable. Thread-safe. */
     default long closedSizeBytes(PartitionId id) {

@@ -154,11 +154,22 @@ public final class Partition {
         }
     }
 
-    /** Runs the action on any thread, when the loop can read these bytes without the disk. Thread-safe. */
-public void whenCached(long offset, int bytes, Runnable action) {
-var _ = open().whenComplete((view, _) -> { if (view == null) { action.run(); } else { view.log().whenCached(offset, bytes, action); } }); }
+    /**
+     * Runs the action on any thread, when the loop can read these bytes without the disk.
+     * Thread-safe.
+     */
+    public void whenCached(long offset, int bytes, Runnable action) {
+        var _ =
+                open().whenComplete((view, _) -> {
+                    if (view == null) {
+                        action.run();
+                    } else {
+                        view.log().whenCached(offset, bytes, action);
+                    }
+                });
+    }
 
-/** Appends in call order. Thread-safe; the result is delivered on the loop. */
+    /** Appends in call order. Thread-safe; the result is delivered on the loop. */
     public void append(PendingAppend append) {
         leadership.append(append);
     }
@@ -567,11 +578,18 @@ var _ = open().whenComplete((view, _) -> { if (view == null) { action.run(); } e
 
     /** Applies retention, even if the log has not been opened since startup. Call on the loop. */
     void maintain(long producerExpirationMs) {
-if (log != null) { openAndMaintain(producerExpirationMs); } else if (!(role instanceof Offline)) {
-opening.ifExpired(config, ports.clock().nowMs(), () -> openAndMaintain(producerExpirationMs)); } }
+        if (log != null) {
+            openAndMaintain(producerExpirationMs);
+        } else if (!(role instanceof Offline)) {
+            opening.ifExpired(
+                    config, ports.clock().nowMs(), () -> openAndMaintain(producerExpirationMs));
+        }
+    }
 
-private void openAndMaintain(long producerExpirationMs) { try {
-if (role instanceof Offline || defersForRecovery(() -> openAndMaintain(producerExpirationMs))) {
+    private void openAndMaintain(long producerExpirationMs) {
+        try {
+            if (role instanceof Offline
+                    || defersForRecovery(() -> openAndMaintain(producerExpirationMs))) {
                 return;
             }
             openLog();

@@ -1,6 +1,5 @@
 package io.taffrail.broker.tier;
 
-import java.util.zip.CRC32C;
 import io.taffrail.broker.storage.read.BatchTimestampSearch;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.TimestampOffset;
@@ -13,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,16 +49,19 @@ final class Block implements ReadableFile {
     }
 
     static void verify(Extent extent, List<byte[]> parts) throws IOException {
-var crc = new CRC32C(); parts.forEach(crc::update);
-if (Chunks.sizeOf(parts) != extent.length() || (int) crc.getValue() != extent.crc()) {
+        var crc = new CRC32C();
+        parts.forEach(crc::update);
+        if (Chunks.sizeOf(parts) != extent.length() || (int) crc.getValue() != extent.crc()) {
             throw new IOException(
                     "the checksum of offsets %d to %d does not match"
                             .formatted(extent.startOffset(), extent.endOffset() - 1));
         }
-        TierIndex.requireVersion(parts.getFirst()[0]); }
+        TierIndex.requireVersion(parts.getFirst()[0]);
+    }
 
-/** Decodes bytes that have passed {@link #verify}. */
-static Block of(Extent extent, byte[] bytes) { ByteBuffer in = ByteBuffer.wrap(bytes).position(1);
+    /** Decodes bytes that have passed {@link #verify}. */
+    static Block of(Extent extent, byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes).position(1);
         int batchBytes = in.getInt();
         int count = in.getInt();
         in.position(HEADER_BYTES + batchBytes);

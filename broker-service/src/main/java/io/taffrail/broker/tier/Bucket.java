@@ -1,11 +1,11 @@
 package io.taffrail.broker.tier;
 
-import java.util.function.IntFunction;
-import java.util.List;
+import io.taffrail.objectstore.Listing;
 import io.taffrail.objectstore.RandomAccessStore;
 import java.nio.ByteBuffer;
-import io.taffrail.objectstore.Listing;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +26,19 @@ public interface Bucket {
     /** Completes with null if there is no such object, and with fewer bytes if it is too short. */
     CompletableFuture<byte @Nullable []> get(String key, long position, int length);
 
-/** See {@link RandomAccessStore#getParts}. After a failure, the arrays may still be written. */
-default CompletableFuture<@Nullable List<byte[]>> getParts(String key, long position, int length, IntFunction<List<byte[]>> memory) {
-return get(key, position, length).<@Nullable List<byte[]>>thenApply(bytes -> {
-if (bytes == null) { return null; }
-List<byte[]> parts = memory.apply(bytes.length);
-parts.forEach(ByteBuffer.wrap(bytes)::get);
-return parts; }); }
+    /** See {@link RandomAccessStore#getParts}. After a failure, the arrays may still be written. */
+    default CompletableFuture<@Nullable List<byte[]>> getParts(
+            String key, long position, int length, IntFunction<List<byte[]>> memory) {
+        return get(key, position, length)
+                .<@Nullable List<byte[]>>thenApply(bytes -> {
+                    if (bytes == null) {
+                        return null;
+                    }
+                    List<byte[]> parts = memory.apply(bytes.length);
+                    parts.forEach(ByteBuffer.wrap(bytes)::get);
+                    return parts;
+                });
+    }
 
     /**
      * One page of the objects and folders directly below a prefix that ends with a slash.

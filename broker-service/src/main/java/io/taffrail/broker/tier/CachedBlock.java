@@ -22,7 +22,9 @@ final class CachedBlock {
     private WeakReference<byte[]> sharedBytes = new WeakReference<>(null);
 
     /** Takes over a result of {@link Chunks#allocate}. */
-CachedBlock(Extent extent, List<byte[]> parts, Chunks chunks) throws IOException { Block.verify(extent, parts); this.extent = extent;
+    CachedBlock(Extent extent, List<byte[]> parts, Chunks chunks) throws IOException {
+        Block.verify(extent, parts);
+        this.extent = extent;
         this.chunks = chunks;
         this.parts = parts;
     }

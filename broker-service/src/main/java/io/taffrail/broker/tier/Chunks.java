@@ -3,7 +3,6 @@ package io.taffrail.broker.tier;
 import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** Arrays of one size that are used again. A short heap takes the unused ones. Thread-safe. */
@@ -17,12 +16,17 @@ final class Chunks {
 
     /** The last part is shorter, so that no memory is taken beyond the bytes. */
     List<byte[]> allocate(int bytes) {
-var parts = new ArrayList<byte[]>();
-for (int i = 0; i < bytes / chunkBytes; i++) { parts.add(take()); }
-parts.add(new byte[bytes % chunkBytes]);
-return parts; }
+        var parts = new ArrayList<byte[]>();
+        for (int i = 0; i < bytes / chunkBytes; i++) {
+            parts.add(take());
+        }
+        parts.add(new byte[bytes % chunkBytes]);
+        return parts;
+    }
 
-static int sizeOf(List<byte[]> parts) { return parts.stream().mapToInt(part -> part.length).sum(); }
+    static int sizeOf(List<byte[]> parts) {
+        return parts.stream().mapToInt(part -> part.length).sum();
+    }
 
     static byte[] join(List<byte[]> parts, int length) {
         byte[] bytes = new byte[length];

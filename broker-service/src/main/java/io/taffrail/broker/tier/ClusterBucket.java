@@ -1,12 +1,12 @@
 package io.taffrail.broker.tier;
 
-import java.util.function.IntFunction;
-import java.util.List;
 import io.taffrail.broker.tier.TierCounters.Request;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.objectstore.Listing;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,10 +45,18 @@ final class ClusterBucket implements Bucket {
         return download(key, store -> store.get(folder + key, position, length));
     }
 
-    @Override public CompletableFuture<@Nullable List<byte[]>> getParts(String key, long position, int length, IntFunction<List<byte[]>> memory) { return this.<@Nullable List<byte[]>>call(Request.GET, key, store -> store.getParts(folder + key, position, length, memory))
-.whenComplete((parts, _) -> counters.onDownloaded(parts == null ? 0 : Chunks.sizeOf(parts))); }
+    @Override
+    public CompletableFuture<@Nullable List<byte[]>> getParts(
+            String key, long position, int length, IntFunction<List<byte[]>> memory) {
+        return this.<@Nullable List<byte[]>>call(
+                        Request.GET,
+                        key,
+                        store -> store.getParts(folder + key, position, length, memory))
+                .whenComplete((parts, _) ->
+                        counters.onDownloaded(parts == null ? 0 : Chunks.sizeOf(parts)));
+    }
 
-private CompletableFuture<byte @Nullable []> download(
+    private CompletableFuture<byte @Nullable []> download(
             String key, Function<Bucket, CompletableFuture<byte @Nullable []>> request) {
         return call(Request.GET, key, request)
                 .whenComplete(

@@ -44,7 +44,8 @@ final class Downloads {
     final DownloadCache<CachedBlock> blocks;
     private final AtomicLong nextLogMs = new AtomicLong(Long.MIN_VALUE);
 
-    private interface Decoder<B, V> { V decode(B bytes) throws IOException;
+    private interface Decoder<B, V> {
+        V decode(B bytes) throws IOException;
     }
 
     Downloads(Bucket bucket, StoreCheck check, TierPorts ports, TierCounters counters) {
@@ -93,7 +94,12 @@ final class Downloads {
                                 part.key(),
                                 rate.acquire(extent.length())
                                         .thenCompose(_ ->
-                                                bucket.getParts(part.key(), extent.position(), extent.length(), chunks::allocate)), parts -> new CachedBlock(extent, parts, chunks)));
+                                                bucket.getParts(
+                                                        part.key(),
+                                                        extent.position(),
+                                                        extent.length(),
+                                                        chunks::allocate)),
+                                parts -> new CachedBlock(extent, parts, chunks)));
     }
 
     /** An index, and the producer snapshot that follows it in its object. */
@@ -116,7 +122,8 @@ final class Downloads {
                 });
     }
 
-    private <B, V> CompletableFuture<V> verified(String key, CompletableFuture<@Nullable B> download, Decoder<B, V> decoder) {
+    private <B, V> CompletableFuture<V> verified(
+            String key, CompletableFuture<@Nullable B> download, Decoder<B, V> decoder) {
         return download.thenCompose(bytes -> {
             if (bytes == null) {
                 // A newer leader may have deleted it. Readers must learn that first.

@@ -1,9 +1,9 @@
 package io.taffrail.broker.tier;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +19,8 @@ class ChunksTest {
         byte[] bytes = new byte[length];
         new SplittableRandom(length).nextBytes(bytes);
 
-        List<byte[]> parts = chunks.allocate(length); parts.forEach(ByteBuffer.wrap(bytes)::get);
+        List<byte[]> parts = chunks.allocate(length);
+        parts.forEach(ByteBuffer.wrap(bytes)::get);
         chunks.allocate(1_000).forEach(other -> Arrays.fill(other, (byte) 0));
 
         assertThat(Chunks.join(parts, length)).isEqualTo(bytes);

@@ -51,7 +51,8 @@ class TierFormatTest {
         Block.finish(written, 2, List.of(aborted));
 
         assertThat(written.array()).isEqualTo(stored);
-        Block.verify(extentOf(stored), List.of(stored)); Block read = Block.of(extentOf(stored), stored);
+        Block.verify(extentOf(stored), List.of(stored));
+        Block read = Block.of(extentOf(stored), stored);
         assertThat(read.bytes(0, 2)).isEqualTo(ByteBuffer.wrap(bytes("cafe")));
         assertThat(read.abortedFrom(8)).containsExactly(aborted);
         assertThat(read.abortedFrom(9)).isEmpty();

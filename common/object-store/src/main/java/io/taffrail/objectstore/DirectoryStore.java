@@ -1,7 +1,5 @@
 package io.taffrail.objectstore;
 
-import java.util.function.IntFunction;
-import java.util.List;
 import io.taffrail.kernel.disk.Disk;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,8 +18,10 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -154,12 +154,16 @@ public final class DirectoryStore implements RandomAccessStore {
     }
 
     @Override
-    public @Nullable List<byte[]> getParts(String key, long position, int length, IntFunction<List<byte[]>> memory) throws IOException {
+    public @Nullable List<byte[]> getParts(
+            String key, long position, int length, IntFunction<List<byte[]>> memory)
+            throws IOException {
         try (FileChannel channel = FileChannel.open(root.resolve(key))) {
             List<byte[]> parts = memory.apply(Math.clamp(channel.size() - position, 0, length));
-channel.position(position);
-for (byte[] part : parts) { fill(part, channel); }
-return parts;
+            channel.position(position);
+            for (byte[] part : parts) {
+                fill(part, channel);
+            }
+            return parts;
         } catch (NoSuchFileException e) {
             confirmAbsence();
             return null;
@@ -169,12 +173,19 @@ return parts;
     }
 
     private static void fill(byte[] bytes, FileChannel channel) throws IOException {
-for (int at = 0; at < bytes.length; ) {
-int count = channel.read(ByteBuffer.wrap(bytes, at, Math.min(TRANSFER_BYTES, bytes.length - at)));
-if (count < 0) { throw new EOFException("the file was truncated while it was read"); }
-at += count; } }
+        for (int at = 0; at < bytes.length; ) {
+            int count =
+                    channel.read(
+                            ByteBuffer.wrap(
+                                    bytes, at, Math.min(TRANSFER_BYTES, bytes.length - at)));
+            if (count < 0) {
+                throw new EOFException("the file was truncated while it was read");
+            }
+            at += count;
+        }
+    }
 
-@Override
+    @Override
     public Listing listFolder(String prefix, String after) throws IOException {
         Path directory = root.resolve(prefix);
         // One more than a page, to know whether another follows.

@@ -1,22 +1,21 @@
 package io.taffrail.objectstore;
 
-import java.util.function.IntFunction;
-import java.io.InputStream;
 import io.taffrail.certificate.FailureCauses;
 import io.taffrail.certificate.TrustedAuthorities;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,7 +36,6 @@ import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.core.sync.ResponseTransformer;
-import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -156,12 +154,24 @@ final class S3Store implements RandomAccessStore {
 
     @Override
     public byte @Nullable [] get(String key) throws IOException {
-        List<byte[]> parts = download(key, null, (response, body) -> read(response, body, 0, Integer.MAX_VALUE, size -> List.of(new byte[size])));
-return parts == null ? null : parts.getFirst();
+        List<byte[]> parts =
+                download(
+                        key,
+                        null,
+                        (response, body) ->
+                                read(
+                                        response,
+                                        body,
+                                        0,
+                                        Integer.MAX_VALUE,
+                                        size -> List.of(new byte[size])));
+        return parts == null ? null : parts.getFirst();
     }
 
     @Override
-    public @Nullable List<byte[]> getParts(String key, long position, int length, IntFunction<List<byte[]>> memory) throws IOException {
+    public @Nullable List<byte[]> getParts(
+            String key, long position, int length, IntFunction<List<byte[]>> memory)
+            throws IOException {
         // HTTP has no empty range.
         String range = "bytes=" + position + "-" + (position + Math.max(length, 1) - 1);
         return download(
@@ -172,7 +182,9 @@ return parts == null ? null : parts.getFirst();
                         read(
                                 response,
                                 body,
-                                response.contentRange() == null ? position : 0, length, memory));
+                                response.contentRange() == null ? position : 0,
+                                length,
+                                memory));
     }
 
     private @Nullable List<byte[]> download(
@@ -204,15 +216,31 @@ return parts == null ? null : parts.getFirst();
     }
 
     /** A body that ends early is an error, never a shorter object. */
-    private static List<byte[]> read(GetObjectResponse response, InputStream body, long skipped, int lengthMax, IntFunction<List<byte[]>> memory) {
-try {
-Long declared = response.contentLength();
-var in = new DataInputStream(declared != null ? body : new ByteArrayInputStream(body.readNBytes(Math.clamp(skipped + lengthMax, 0, Integer.MAX_VALUE))));
-long size = declared != null ? declared : in.available();
-in.skipNBytes(Math.min(skipped, size));
-List<byte[]> parts = memory.apply(Math.clamp(size - skipped, 0, lengthMax));
-for (byte[] part : parts) { in.readFully(part); }
-return parts;
+    private static List<byte[]> read(
+            GetObjectResponse response,
+            InputStream body,
+            long skipped,
+            int lengthMax,
+            IntFunction<List<byte[]>> memory) {
+        try {
+            Long declared = response.contentLength();
+            var in =
+                    new DataInputStream(
+                            declared != null
+                                    ? body
+                                    : new ByteArrayInputStream(
+                                            body.readNBytes(
+                                                    Math.clamp(
+                                                            skipped + lengthMax,
+                                                            0,
+                                                            Integer.MAX_VALUE))));
+            long size = declared != null ? declared : in.available();
+            in.skipNBytes(Math.min(skipped, size));
+            List<byte[]> parts = memory.apply(Math.clamp(size - skipped, 0, lengthMax));
+            for (byte[] part : parts) {
+                in.readFully(part);
+            }
+            return parts;
         } catch (IOException e) {
             throw RetryableException.create(
                     "the download has failed: " + FailureCauses.reason(e), e);

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.clusterclient.kafka;
 
-import io.taffrail.protocol.client.Lane;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.PartitionReader;
@@ -10,6 +9,7 @@ import io.taffrail.gateway.clusterclient.kafka.Leaders.Leader;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.client.Lane;
 import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
@@ -188,11 +188,14 @@ final class WireOffsets {
     }
 
     /** The ends of a log are in memory. */
-private static Lane laneOf(ListOffsetsRequestData request) {
-ListOffsetsTopic first = request.topics().getFirst();
-return first.partitions().getFirst().timestamp() < 0 ? LanePurpose.READ.lane() : LanePurpose.DISK_READ.laneOf(first.name().hashCode()); }
+    private static Lane laneOf(ListOffsetsRequestData request) {
+        ListOffsetsTopic first = request.topics().getFirst();
+        return first.partitions().getFirst().timestamp() < 0
+                ? LanePurpose.READ.lane()
+                : LanePurpose.DISK_READ.laneOf(first.name().hashCode());
+    }
 
-private static ListOffsetsRequestData request(
+    private static ListOffsetsRequestData request(
             Map<TopicPartition, Leader> partitions, Lookup lookup) {
         Map<String, ListOffsetsTopic> topics = new TreeMap<>();
         partitions.forEach((partition, leader) ->
