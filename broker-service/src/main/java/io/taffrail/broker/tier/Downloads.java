@@ -8,6 +8,7 @@ import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -90,10 +91,10 @@ final class Downloads {
                 part,
                 ENTRY_BYTES + extent.length(),
                 () ->
-                        verified(
+                        this.<List<byte[]>, CachedBlock>verified(
                                 part.key(),
                                 rate.acquire(extent.length())
-                                        .thenCompose(_ ->
+                                        .<@Nullable List<byte[]>>thenCompose(_ ->
                                                 bucket.getParts(
                                                         part.key(),
                                                         extent.position(),
