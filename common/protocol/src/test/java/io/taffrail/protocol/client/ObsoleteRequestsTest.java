@@ -36,7 +36,8 @@ class ObsoleteRequestsTest {
     private static final UUID TOPIC = new UUID(7, 7);
     private static final List<Integer> REPLICAS = List.of(1, 2);
 
-    private final NodeClient client = new NodeClient(ClientConfig.named("test"));
+    private final NodeClient client =
+            new NodeClient(new ClientConfig("test", 1, 2_000, 30_000, 1 << 20, 16));
     private MetadataImage image = MetadataImage.EMPTY;
     private ServerSocket frozen;
 
@@ -140,7 +141,9 @@ class ObsoleteRequestsTest {
     private CompletableFuture<?> ask(NodeClient sender) {
         return sender.send(
                 new NodeAddress("127.0.0.1", frozen.getLocalPort()),
+                LanePurpose.READ.lane(),
                 new MetadataRequestData(),
+                30_000,
                 MetadataResponseData.class);
     }
 
@@ -148,7 +151,7 @@ class ObsoleteRequestsTest {
         apply(new PartitionChanged(TOPIC, partition, ChangeReason.LEADER_ELECTED));
     }
 
-    /** Returns when the client's only thread has handled the consequences. */
+    /** Returns when the client's only thread for records has handled the consequences. */
     private void apply(MetadataEvent event) {
         image = image.evolve(event, image.appliedIndex() + 1);
         client.follow(image);
