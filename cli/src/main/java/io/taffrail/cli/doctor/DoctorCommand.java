@@ -77,9 +77,11 @@ public final class DoctorCommand implements Callable<Integer> {
         for (String each : cluster.brokers().split(",")) {
             examine(new ConnectionSteps(Address.parse(each.strip()), gateway));
         }
-        report(ClusterSteps.http(gateway));
+        boolean hasGateway = report(ClusterSteps.http(gateway));
         report(ClusterSteps.clock(gateway, Clock.systemUTC().millis()));
-        HeapCheck.run(gateway).forEach(this::report);
+        if (hasGateway) {
+            HeapCheck.run(gateway).forEach(this::report);
+        }
         boolean isReachable =
                 findings.stream()
                         .noneMatch(each ->

@@ -2,7 +2,6 @@ package io.taffrail.cli.doctor;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
-import io.taffrail.kernel.runtime.ThreadCounts;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -33,15 +32,12 @@ final class HeapCheck {
     }
 
     private static StepResult of(String id, JsonNode broker) {
-        var threads =
-                new ThreadCounts(
-                        broker.path("cores").asInt(0),
-                        broker.path("jvm").path("heapMaxBytes").asLong(0));
-        if (threads.cores() == 0 || threads.heapBytes() == 0) {
+        JsonNode machine = broker.path("machine");
+        if (!machine.isObject()) {
             return StepResult.skipped(
                     STEP, "broker " + id + " has not reported its cores and heap");
         }
-        if (!threads.isLimitedByHeap()) {
+        if (!machine.hasNonNull("wantedHeapGb")) {
             return StepResult.ok(STEP, "broker " + id + " can use all its threads");
         }
         return StepResult.advice(
@@ -49,10 +45,10 @@ final class HeapCheck {
                 "broker %s has %d cores, but its heap of %d MB allows only %d threads of each kind"
                         .formatted(
                                 id,
-                                threads.cores(),
-                                threads.heapBytes() >> 20,
-                                threads.partitionLoops()),
+                                machine.path("cores").asInt(),
+                                broker.path("jvm").path("heapMaxBytes").asLong(0) >> 20,
+                                machine.path("threads").asInt()),
                 "For more throughput, give all brokers at least TAFFRAIL_HEAP=%dg and TAFFRAIL_DIRECT_MEMORY=%<dg. See docs/guides/sizing.md."
-                        .formatted(threads.wantedHeapGigabytes()));
+                        .formatted(machine.path("wantedHeapGb").asInt()));
     }
 }

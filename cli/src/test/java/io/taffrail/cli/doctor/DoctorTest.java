@@ -71,19 +71,20 @@ class DoctorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "16, 256, TAFFRAIL_HEAP=4g and TAFFRAIL_DIRECT_MEMORY=4g",
-        "16, 4096, ✓ heap: broker 1",
-        "8, 256, ✓ heap: broker 1",
-        "null, 256, - heap: broker 1 has not reported"
-    })
-    void aHeapThatLimitsALargeMachine(String cores, long heapMb, String expected) throws Exception {
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{\"cores\":16,\"threads\":4,\"wantedHeapGb\":4} | TAFFRAIL_HEAP=4g and TAFFRAIL_DIRECT_MEMORY=4g",
+                "{\"cores\":8,\"threads\":4,\"wantedHeapGb\":null} | ✓ heap: broker 1",
+                "null | - heap: broker 1 has not reported"
+            })
+    void aHeapThatLimitsALargeMachine(String machine, String expected) throws Exception {
         HttpServer gateway = gateway(0);
         try {
             respond(
                     gateway,
                     "/ui/v1/brokers/1",
-                    "{\"cores\":%s,\"jvm\":{\"heapMaxBytes\":%d}}".formatted(cores, heapMb << 20));
+                    "{\"machine\":%s,\"jvm\":{\"heapMaxBytes\":%d}}".formatted(machine, 256 << 20));
             StepResult result =
                     HeapCheck.run(
                                     GatewayClient.at(

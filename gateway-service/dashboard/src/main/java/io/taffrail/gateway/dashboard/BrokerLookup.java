@@ -82,12 +82,15 @@ final class BrokerLookup {
                         channel.offset(),
                         channel.limit());
         StatsWindow stats = polls.stats(channel.id());
+        Integer cores = polls.cores(channel.id());
         return new BrokerDetail(
                 page.total(),
                 page.items(),
                 stats == null ? null : stats.jvm(),
                 stats == null ? null : stats.requests(),
-                polls.cores(channel.id()));
+                stats == null || cores == null
+                        ? null
+                        : BrokerViews.BrokerMachine.of(cores, stats.jvm().heapMaxBytes()));
     }
 
     /** Empty while the broker does not respond. */

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.kernel.runtime.ThreadCounts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,14 +13,30 @@ public final class BrokerViews {
      * @param total how many of the broker's replicas match, on all pages
      * @param jvm null while the broker does not report it
      * @param requests the APIs used in the last minute, the busiest first; null when not measured
-     * @param cores available to the broker; null while it does not report them
+     * @param machine null while the broker does not report it
      */
     public record BrokerDetail(
             int total,
             List<HostedReplica> items,
             @Nullable BrokerJvm jvm,
             @Nullable List<RequestTimes> requests,
-            @Nullable Integer cores) {}
+            @Nullable BrokerMachine machine) {}
+
+    /**
+     * @param threads how many of each kind its cores and heap allow
+     * @param wantedHeapGb the heap that would allow more; null if the heap is no limit
+     */
+    public record BrokerMachine(int cores, int threads, @Nullable Integer wantedHeapGb) {
+        static BrokerMachine of(int cores, long heapBytes) {
+            var counts = new ThreadCounts(cores, heapBytes);
+            return new BrokerMachine(
+                    cores,
+                    counts.partitionLoops(),
+                    counts.isLimitedByHeap()
+                            ? Integer.valueOf(counts.wantedHeapGigabytes())
+                            : null);
+        }
+    }
 
     /**
      * @param leader null for an offline partition
