@@ -35,7 +35,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
     /** Without a piece for that many ticks, the log is no longer busy. */
     private static final int IDLE_TICKS_MAX = 10;
 
-    /** A slow file acts only on one of this many ticks. */
+    /** A slow file counts only one of this many ticks. */
     private static final int SLOW_TICKS = 10;
 
     /** How long pieces go through the page cache after a reader was behind. */
@@ -73,6 +73,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         long allocatedPosition;
         long writtenPosition;
 
+        long tickedPosition;
         int ticks;
         int idleTicks;
         int cachedTicks;
@@ -344,6 +345,11 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
                 && ++now.ticks % SLOW_TICKS != 0
                 && !isSealed
                 && !disk.volume().space().isScarce()) {
+            long end = now.chunks.endPosition();
+            if (end == now.tickedPosition) {
+                drain();
+            }
+            now.tickedPosition = end;
             return;
         }
         if (isSealed || now.idleTicks >= IDLE_TICKS_MAX || disk.volume().space().isScarce()) {
