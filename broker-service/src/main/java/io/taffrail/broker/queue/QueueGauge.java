@@ -71,7 +71,8 @@ final class QueueGauge {
         oldestMs = -1;
         try {
             oldestMs = readOldest(queue, endOffset, retry);
-            oldestOffset = queue.state().startOffset();
+            // After an incomplete skip, the next count continues it.
+            oldestOffset = skipLoads > SKIP_LOADS_MAX ? -1 : queue.state().startOffset();
         } catch (ColdReadException e) {
             throw e;
         } catch (IOException e) {
