@@ -9,6 +9,7 @@ import io.taffrail.simulation.gateway.GatewaySimulation;
 import io.taffrail.simulation.gateway.MemberSimulation;
 import io.taffrail.simulation.gateway.ScheduleSimulation;
 import io.taffrail.simulation.mirror.MirrorSimulation;
+import io.taffrail.simulation.mirror.StandbySimulation;
 import io.taffrail.simulation.operator.OperatorSimulation;
 import io.taffrail.simulation.tier.TierSimulation;
 import io.taffrail.simulation.transaction.TransactionSimulation;
@@ -65,6 +66,7 @@ class RepeatableSeedsTest {
         List<String> lines = new ArrayList<>();
         for (long seed = 0; seed < SEEDS; seed++) {
             lines.add("mirror %d: %s".formatted(seed, new MirrorSimulation(seed).run()));
+            lines.add("standby %d: %s".formatted(seed, new StandbySimulation(seed).run()));
             lines.add("backup %d: %s".formatted(seed, new BackupSimulation(seed).run()));
             lines.add("tier %d: %s".formatted(seed, new TierSimulation(seed).run()));
             lines.add("operator %d: %s".formatted(seed, new OperatorSimulation(seed).run()));

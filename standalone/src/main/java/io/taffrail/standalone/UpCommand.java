@@ -1,5 +1,6 @@
 package io.taffrail.standalone;
 
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.service.settings.AdvertisedAddress;
 import io.taffrail.service.settings.ConfigOption;
 import io.taffrail.service.settings.GivenSetting;
@@ -39,10 +40,11 @@ record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, S
                     "--advertise", List.of("taffrail.advertise"));
 
     private static final String SET = "--set";
+    private static final String PASSIVE = "--passive";
 
     static final String USAGE =
             """
-                       usage: taffrail up [--config FILE] [--data DIR] [--http-port N] [--kafka-port N] [--host ADDRESS] [--advertise HOST[:PORT]] [--set NAME=VALUE]…
+                       usage: taffrail up [--config FILE] [--data DIR] [--http-port N] [--kafka-port N] [--host ADDRESS] [--advertise HOST[:PORT]] [--set NAME=VALUE]… [--passive]
             [--cluster | --join ADDRESS [--invitation TEXT]] [--controller-port N]
 
                          --config FILE      read settings from a file in Kafka's server.properties format
@@ -53,6 +55,7 @@ record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, S
                          --advertise HOST[:PORT]
                                             the address advertised to clients (default: the listening address)
                          --set NAME=VALUE   set one setting, such as num.partitions=6
+                         --passive          serve only reads, until `taffrail cluster mode active`
                          --cluster          accept other nodes that join this one
                          --join ADDRESS     join the cluster of the node at this HTTP address, as HOST[:PORT] or a URL
                          --invitation TEXT  from `taffrail cluster invite`, to join a secured cluster (or TAFFRAIL_INVITATION)
@@ -73,6 +76,10 @@ record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, S
         Iterator<String> words = List.of(arguments).iterator();
         while (words.hasNext()) {
             String word = words.next();
+            if (word.equals(PASSIVE)) {
+                settings.add(new GivenSetting(PassiveMode.SETTING, "true", PASSIVE));
+                continue;
+            }
             if (word.equals(CLUSTER)) {
                 membership.put(CLUSTER, "");
                 continue;

@@ -5,6 +5,7 @@ import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.RecordCheck;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -258,8 +259,10 @@ public final class Partitions {
      */
     public @Nullable Rejection writeRejection(Partition partition, BooleanSupplier isNode) {
         Rejection reserved = StateTopics.writeRejection(partition.id().topic());
-        return reserved == null
-                        || isNode.getAsBoolean()
+        if (reserved == null) {
+            return PassiveMode.rejection(image, partition.id().topic());
+        }
+        return isNode.getAsBoolean()
                         || image.featureLevel(RulesLevels.FEATURE) < RulesLevels.ACCOUNTS
                 ? null
                 : reserved;

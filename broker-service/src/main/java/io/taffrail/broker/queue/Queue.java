@@ -16,6 +16,7 @@ import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -284,7 +285,7 @@ final class Queue {
             waiting.removeIf(each -> each.remaining() == null);
             purgeThreshold = 2 * waiting.size();
         }
-        Rejection failure = isCopy() ? MirrorConfigs.copiedQueue(key.group()) : writes.failure();
+        Rejection failure = deliveryRejection();
         if (failure != null && isOneShot(fetch)) {
             fetch.fail(key, failure);
         }
@@ -305,9 +306,17 @@ final class Queue {
         step();
     }
 
-    /** A failover would skip the jobs that workers finish here while no mirror runs. */
-    private boolean isCopy() {
-        return MirrorConfigs.isCopiedQueue(queues.image(), partition.id().topic(), key.group());
+    /** Why no job is delivered, or null. */
+    private @Nullable Rejection deliveryRejection() {
+        MetadataImage image = queues.image();
+        String topic = partition.id().topic();
+        // A failover would skip the jobs that workers finish in a copy while no mirror runs.
+        if (MirrorConfigs.isCopiedQueue(image, topic, key.group())) {
+            return MirrorConfigs.copiedQueue(key.group());
+        }
+        return PassiveMode.rejection(image, topic) instanceof Rejection passive
+                ? passive
+                : writes.failure();
     }
 
     /** A gateway's receive. The other fetches can wait for a failure to end. */
@@ -322,7 +331,7 @@ final class Queue {
             return true;
         }
         // A change of the ordering reloads the queue once its writes are done.
-        if (isOrderingChanged || !state.canAcquire() || writes.failure() != null || isCopy()) {
+        if (isOrderingChanged || !state.canAcquire() || deliveryRejection() != null) {
             endTurn();
             return false;
         }

@@ -250,10 +250,7 @@ public final class MirrorCommand {
                 topics.forEach(each ->
                         each.problems().forEach(problem -> output.note(Output.printable(problem))));
                 show(overview.kinds(), output);
-                if (overview.haveClientsMoved()) {
-                    output.note(
-                            "ACLs and quotas are not copied from the source of a promoted topic, nor are users and keys");
-                }
+
                 return overview.needsAttention() ? 1 : 0;
             }
         }

@@ -60,7 +60,8 @@ final class MirrorPromoteCommand implements Callable<Integer> {
 
     @Option(
             names = "--dry-run",
-            description = "Check and show what would be promoted, without changing anything.")
+            description =
+                    "Check everything and show what would be promoted, without changing anything. The source may be in use.")
     private boolean isDryRun;
 
     @Override
@@ -73,7 +74,7 @@ final class MirrorPromoteCommand implements Callable<Integer> {
                             : source.isGiven() ? finishAndForce(target, run) : force(target, run);
             output.note(
                     count == 0
-                            ? "nothing to do: an earlier command promoted the topics"
+                            ? "nothing to do: an earlier command promoted the topics. `taffrail mirror status --format json` shows where their copies ended"
                             : (isDryRun ? "would promote " : "promoted ")
                                     + Effect.count(count, "topic"));
         }

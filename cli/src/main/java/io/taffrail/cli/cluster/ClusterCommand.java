@@ -9,6 +9,7 @@ import io.taffrail.cli.gateway.FinalizeUpgradeCommand;
 import io.taffrail.cli.gateway.HealthCommand;
 import io.taffrail.cli.gateway.InfoCommand;
 import io.taffrail.cli.gateway.InviteCommand;
+import io.taffrail.cli.gateway.ModeCommand;
 import io.taffrail.cli.gateway.RebalanceCommand;
 import io.taffrail.plan.Plan;
 import java.io.IOException;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Spec;
             EventsCommand.class,
             RebalanceCommand.class,
             InviteCommand.class,
+            ModeCommand.class,
             FinalizeUpgradeCommand.class
         })
 public final class ClusterCommand {

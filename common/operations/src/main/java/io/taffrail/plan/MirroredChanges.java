@@ -14,7 +14,7 @@ public final class MirroredChanges {
 
     /** A group that has had members here may not exist in the source, so it can be reset. */
     public static final String MOVED_BACK =
-            "the mirror moves the group forward again if the source has a higher offset for it";
+            "the mirror can move the group again if the source has it too";
 
     private static final String REMEDY =
             "in the source cluster, or after `taffrail mirror promote`.";

@@ -54,6 +54,7 @@ final class ClusterSettingsRules {
         if (command instanceof RegisterNode register) {
             if (NodeRole.of(register.nodeId()) == NodeRole.BROKER) {
                 rules.inherit(before, register);
+                rules.add(PassiveRules.whenRegistered(before, register));
             }
             rules.replace(ClusterSettings.declaredBy(register.nodeId()), register.settings());
         } else if (command instanceof UnregisterNode(int nodeId)) {

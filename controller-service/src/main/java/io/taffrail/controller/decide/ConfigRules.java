@@ -87,7 +87,9 @@ final class ConfigRules {
                                     .or(() ->
                                             TierSettingsRules.rejection(
                                                     image, command.resource().name(), after));
-                    case BROKER -> BrokerConfigs.dynamicChangeRejection(after);
+                    case BROKER ->
+                            BrokerConfigs.dynamicChangeRejection(after)
+                                    .or(() -> PassiveRules.settle(image, command, after));
                     case GROUP -> QueueRules.validateGroupSettings(image, after);
                     // The controllers validated these settings at startup.
                     case CONTROLLER -> Optional.empty();

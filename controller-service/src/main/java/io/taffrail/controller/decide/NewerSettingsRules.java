@@ -7,6 +7,7 @@ import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.DeletionProtection;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
@@ -25,27 +26,20 @@ import java.util.stream.Stream;
 final class NewerSettingsRules {
 
     private static final Map<String, Short> LEVELS =
-            Map.of(
-                    TopicConfigs.MAX_DECOMPRESSED_MESSAGE_BYTES,
-                    RulesLevels.KAFKA_4_4_SETTINGS,
-                    "remote.copy.lag.ms",
-                    RulesLevels.KAFKA_4_4_SETTINGS,
-                    "remote.copy.lag.bytes",
-                    RulesLevels.KAFKA_4_4_SETTINGS,
-                    "log.remote.copy.lag.ms",
-                    RulesLevels.KAFKA_4_4_SETTINGS,
-                    "log.remote.copy.lag.bytes",
-                    RulesLevels.KAFKA_4_4_SETTINGS,
-                    DeletionProtection.ENABLE,
-                    RulesLevels.DELETION_PROTECTION,
-                    ScheduleConfigs.MAX_RECORDS,
-                    RulesLevels.SCHEDULES,
-                    TierConfigs.NEVER_COMPACTED,
-                    RulesLevels.TIER_RULES,
-                    TierConfigs.COPY_BYTES_PER_SECOND,
-                    RulesLevels.TIER_RULES,
-                    TierConfigs.FETCH_BYTES_PER_SECOND,
-                    RulesLevels.TIER_RULES);
+            Map.ofEntries(
+                    Map.entry(
+                            TopicConfigs.MAX_DECOMPRESSED_MESSAGE_BYTES,
+                            RulesLevels.KAFKA_4_4_SETTINGS),
+                    Map.entry("remote.copy.lag.ms", RulesLevels.KAFKA_4_4_SETTINGS),
+                    Map.entry("remote.copy.lag.bytes", RulesLevels.KAFKA_4_4_SETTINGS),
+                    Map.entry("log.remote.copy.lag.ms", RulesLevels.KAFKA_4_4_SETTINGS),
+                    Map.entry("log.remote.copy.lag.bytes", RulesLevels.KAFKA_4_4_SETTINGS),
+                    Map.entry(DeletionProtection.ENABLE, RulesLevels.DELETION_PROTECTION),
+                    Map.entry(ScheduleConfigs.MAX_RECORDS, RulesLevels.SCHEDULES),
+                    Map.entry(TierConfigs.NEVER_COMPACTED, RulesLevels.TIER_RULES),
+                    Map.entry(TierConfigs.COPY_BYTES_PER_SECOND, RulesLevels.TIER_RULES),
+                    Map.entry(TierConfigs.FETCH_BYTES_PER_SECOND, RulesLevels.TIER_RULES),
+                    Map.entry(PassiveMode.SETTING, RulesLevels.PASSIVE_MODE));
 
     private NewerSettingsRules() {}
 

@@ -59,7 +59,7 @@ public final class RestorePlan {
     /** Settings that describe the original nodes, rather than the data. */
     private static final Pattern OF_NODES =
             Pattern.compile(
-                    ".*(replication\\.factor|min\\.isr|min\\.insync\\.replicas|throttled\\.\\w+)|rebalance\\.state|cluster\\.members|backup\\.last\\.ms|listener\\..*|ssl\\..*");
+                    ".*(replication\\.factor|min\\.isr|min\\.insync\\.replicas|throttled\\.\\w+)|rebalance\\.state|cluster\\.(members|passive)|backup\\.last\\.ms|listener\\..*|ssl\\..*");
 
     private static final int EVENTS_AT_ONCE = 2_000;
 

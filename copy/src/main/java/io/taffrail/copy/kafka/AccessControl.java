@@ -54,8 +54,15 @@ public final class AccessControl {
         }
 
         public boolean allowsOnTopic(String topic) {
-            return allows()
-                    && resourceType == ResourceType.TOPIC.code()
+            return allows() && appliesTo(topic);
+        }
+
+        public boolean isOnTopics() {
+            return resourceType == ResourceType.TOPIC.code();
+        }
+
+        public boolean appliesTo(String topic) {
+            return isOnTopics()
                     && (patternType == PatternType.PREFIXED.code()
                             ? topic.startsWith(resource)
                             : resource.equals("*") || resource.equals(topic));

@@ -19,6 +19,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -26,6 +28,8 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
@@ -321,5 +325,53 @@ public final class Groups {
         return error == Errors.UNKNOWN_MEMBER_ID.code()
                 ? new Outcome<>(Errors.NONE.code(), null, false)
                 : new Outcome<>(error, null, true);
+    }
+
+    /** As for {@link #commit}, the value is false if the group is in use. */
+    public Outcome<Boolean> delete(NodeAddress coordinator, String group) throws IOException {
+        var request = new DeleteGroupsRequestData().setGroupsNames(List.of(group));
+        return ofDeletion(
+                cluster.send(coordinator, request, 2, DeleteGroupsResponseData.class)
+                        .results()
+                        .iterator()
+                        .next()
+                        .errorCode());
+    }
+
+    /** Like {@link #delete}, for the partitions of these commits. */
+    public Outcome<Boolean> deleteOffsets(
+            NodeAddress coordinator, String group, List<Commit> commits) throws IOException {
+        var request = new OffsetDeleteRequestData().setGroupId(group);
+        for (Commit each : commits) {
+            if (request.topics().find(each.topic()) == null) {
+                request.topics()
+                        .add(
+                                new OffsetDeleteRequestData.OffsetDeleteRequestTopic()
+                                        .setName(each.topic()));
+            }
+            request.topics()
+                    .find(each.topic())
+                    .partitions()
+                    .add(
+                            new OffsetDeleteRequestData.OffsetDeleteRequestPartition()
+                                    .setPartitionIndex(each.partition()));
+        }
+        var response = cluster.send(coordinator, request, 0, OffsetDeleteResponseData.class);
+        return ofDeletion(
+                response.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(each -> each.errorCode())
+                        .filter(code -> code != Errors.NONE.code())
+                        .findFirst()
+                        .orElse(response.errorCode()));
+    }
+
+    private static Outcome<Boolean> ofDeletion(short error) {
+        return switch (Errors.forCode(error)) {
+            case NON_EMPTY_GROUP, GROUP_SUBSCRIBED_TO_TOPIC ->
+                    new Outcome<>(Errors.NONE.code(), null, false);
+            case GROUP_ID_NOT_FOUND -> new Outcome<>(Errors.NONE.code(), null, true);
+            default -> new Outcome<>(error, null, true);
+        };
     }
 }

@@ -20,6 +20,10 @@ public record Outcome<T>(short errorCode, @Nullable String message, T value) {
         return Errors.forCode(errorCode).exception() instanceof RetriableException;
     }
 
+    public boolean isUnknownGroup() {
+        return errorCode == Errors.GROUP_ID_NOT_FOUND.code();
+    }
+
     public boolean isOutOfRange() {
         return errorCode == Errors.OFFSET_OUT_OF_RANGE.code();
     }

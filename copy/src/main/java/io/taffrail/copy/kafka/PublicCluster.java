@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -81,6 +82,10 @@ public final class PublicCluster {
 
         public PartitionRef partition(int number) {
             return new PartitionRef(id, name, number);
+        }
+
+        public List<PartitionRef> allPartitions() {
+            return IntStream.range(0, partitions).mapToObj(this::partition).toList();
         }
     }
 
@@ -287,21 +292,22 @@ public final class PublicCluster {
 
     /** The offsets of partitions with any leaders, with retries. */
     public Map<PartitionRef, Long> offsets(Collection<PartitionRef> partitions, long which) {
-        return retry(
-                "list the offsets of " + name,
-                () -> {
-                    Map<NodeAddress, Map<PartitionRef, Integer>> byLeader = new LinkedHashMap<>();
-                    for (PartitionRef each : partitions) {
-                        Leader leader = requireLeader(each);
-                        byLeader.computeIfAbsent(leader.address(), _ -> new LinkedHashMap<>())
-                                .put(each, leader.epoch());
-                    }
-                    Map<PartitionRef, Long> offsets = new LinkedHashMap<>();
-                    for (var leader : byLeader.entrySet()) {
-                        Logs.collect(offsets(leader.getKey(), leader.getValue(), which), offsets);
-                    }
-                    return offsets;
-                });
+        return retry("list the offsets of " + name, () -> offsetsOnce(partitions, which));
+    }
+
+    public Map<PartitionRef, Long> offsetsOnce(Collection<PartitionRef> partitions, long which)
+            throws IOException {
+        Map<NodeAddress, Map<PartitionRef, Integer>> byLeader = new LinkedHashMap<>();
+        for (PartitionRef each : partitions) {
+            Leader leader = requireLeader(each);
+            byLeader.computeIfAbsent(leader.address(), _ -> new LinkedHashMap<>())
+                    .put(each, leader.epoch());
+        }
+        Map<PartitionRef, Long> offsets = new LinkedHashMap<>();
+        for (var leader : byLeader.entrySet()) {
+            Logs.collect(offsets(leader.getKey(), leader.getValue(), which), offsets);
+        }
+        return offsets;
     }
 
     public Map<String, Outcome<Map<String, Setting>>> settings(Collection<String> topics)

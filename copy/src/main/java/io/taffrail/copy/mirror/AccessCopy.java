@@ -13,6 +13,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,8 +24,8 @@ import java.util.stream.Stream;
 /**
  * Copies ACLs and quotas, and the users and API keys of Taffrail. Each copy is {@link Marks
  * marked}, so a revocation is copied even if no mirror was running, and the target keeps what is
- * its own. Once clients have moved, access belongs to the target's operators, and nothing is
- * copied. Used by one thread.
+ * its own. Once clients have {@link Ownership moved}, differences are only reported. Used by one
+ * thread.
  *
  * <p>The target is read before the source, so that what a slow process lacks is never put back.
  */
@@ -40,7 +41,10 @@ final class AccessCopy {
     private final Notes notes;
     private final List<String> problems = new ArrayList<>();
     private final List<String> delays = new ArrayList<>();
-    private boolean haveClientsMoved;
+
+    /** The ACLs of both clusters in this round. */
+    private final Set<Acl> allAcls = new HashSet<>();
+
     private int acls;
     private int quotas;
     private int users;
@@ -67,16 +71,15 @@ final class AccessCopy {
         long readMs = clusters.run().nowMs();
         problems.clear();
         delays.clear();
-        haveClientsMoved = false;
+        allAcls.clear();
+
         attempt("ACLs", "--without-acls", this::copyAcls);
         attempt("Quotas", "--without-acls", this::copyQuotas);
         attempt(
                 "Users and API keys",
                 options.withUsers() ? "--without-users" : "--without-acls",
                 this::copyUsers);
-        return haveClientsMoved
-                ? Round.OFF
-                : new Round(readMs, List.copyOf(problems), List.copyOf(delays));
+        return new Round(readMs, List.copyOf(problems), List.copyOf(delays));
     }
 
     /** A failure in one part must not hold up the revocations in another. */
@@ -92,24 +95,12 @@ final class AccessCopy {
         }
     }
 
-    /** Called after the source is read, so that a revocation after a promotion is never copied. */
-    private boolean haveClientsMoved() throws IOException {
-        String topic = MirroredTopic.firstMoved(clusters, statusLog.statuses());
-        if (topic != null) {
-            haveClientsMoved = true;
-            notes.add(
-                    "ACLs, quotas, users and keys are no longer copied, because topic %s is promoted. Change them in both clusters."
-                            .formatted(topic));
-        }
-        return haveClientsMoved;
-    }
-
     private void copyAcls() throws IOException {
         Set<Acl> own = target.acls();
         Set<Acl> wanted = source.acls();
         acls = wanted == null ? 0 : wanted.size();
         // Without an authorizer, a source has revoked nothing.
-        if (haveClientsMoved() || wanted == null) {
+        if (wanted == null) {
             return;
         }
         if (own == null) {
@@ -120,9 +111,28 @@ final class AccessCopy {
             }
             return;
         }
-        noteEffects(wanted);
+        allAcls.addAll(own);
+        allAcls.addAll(wanted);
         List<Acl> extra = own.stream().filter(acl -> !wanted.contains(acl)).toList();
         List<Acl> revoked = extra.stream().filter(acl -> marks.has(markOf(acl))).toList();
+        List<Acl> added = wanted.stream().filter(acl -> !own.contains(acl)).toList();
+        Ownership ownership = Ownership.read(clusters, statusLog);
+        if (!ownership.isWithSource()) {
+            change(
+                    wanted.stream().filter(own::contains).map(AccessCopy::markOf).toList(),
+                    List.of(),
+                    () -> {});
+            report(
+                    ownership,
+                    "ACLs",
+                    Stream.concat(added.stream(), revoked.stream())
+                            .filter(acl ->
+                                    acl.isOnTopics()
+                                            ? !ownership.areAllMoved(acl::appliesTo)
+                                            : !hasMoved(acl.principal(), ownership)));
+            return;
+        }
+        noteEffects(wanted);
         List<String> others =
                 extra.stream().filter(acl -> !marks.has(markOf(acl))).map(Acl::toString).toList();
         if (!others.isEmpty()) {
@@ -133,10 +143,22 @@ final class AccessCopy {
         change(
                 wanted.stream().map(AccessCopy::markOf).toList(),
                 revoked.stream().map(AccessCopy::markOf).toList(),
-                () ->
-                        changeAcls(
-                                wanted.stream().filter(acl -> !own.contains(acl)).toList(),
-                                revoked));
+                () -> changeAcls(added, revoked));
+    }
+
+    private boolean hasMoved(String principal, Ownership ownership) {
+        List<Acl> own = allAcls.stream().filter(acl -> acl.principal().equals(principal)).toList();
+        return ownership.areAllMoved(
+                topic -> own.stream().anyMatch(acl -> acl.allowsOnTopic(topic)));
+    }
+
+    private void report(Ownership ownership, String kind, Stream<?> differences) {
+        List<String> names = differences.map(Object::toString).distinct().toList();
+        if (!names.isEmpty()) {
+            problems.add(
+                    ownership.difference(
+                            "these " + kind + ": " + Names.listed(names), "--without-acls"));
+        }
     }
 
     /** In between, no user has more access than before or afterwards. */
@@ -199,13 +221,23 @@ final class AccessCopy {
         Map<Quota, Double> own = target.quotas();
         Map<Quota, Double> wanted = source.quotas();
         quotas = wanted.size();
-        if (haveClientsMoved()) {
-            return;
-        }
         List<Quota> removed =
                 own.keySet().stream()
                         .filter(quota -> !wanted.containsKey(quota) && marks.has(markOf(quota)))
                         .toList();
+        Ownership ownership = Ownership.read(clusters, statusLog);
+        if (!ownership.isWithSource()) {
+            report(
+                    ownership,
+                    "quotas",
+                    Stream.concat(wanted.keySet().stream(), removed.stream())
+                            .filter(quota ->
+                                    !Objects.equals(wanted.get(quota), own.get(quota))
+                                            && !hasMoved(
+                                                    "User:" + quota.entity().get("user"),
+                                                    ownership)));
+            return;
+        }
         change(
                 wanted.keySet().stream().map(AccessCopy::markOf).toList(),
                 removed.stream().map(AccessCopy::markOf).toList(),
@@ -232,9 +264,7 @@ final class AccessCopy {
         MetadataImage own = clusters.router().refresh().image();
         Primary primary = clusters.primary();
         MetadataImage original = primary.read();
-        if (haveClientsMoved()) {
-            return;
-        }
+
         if (original == null) {
             if (options.withUsers()) {
                 primary.reportObstacle(problems::add, notes);
@@ -251,6 +281,15 @@ final class AccessCopy {
                         !options.withUsers(),
                         clusters.run().nowMs());
         problems.addAll(plan.problems());
+        Ownership ownership = Ownership.read(clusters, statusLog);
+        if (!ownership.isWithSource()) {
+            report(
+                    ownership,
+                    "users and their keys",
+                    plan.changedUsers().stream()
+                            .filter(user -> !hasMoved("User:" + user, ownership)));
+            return;
+        }
         if (!plan.kept.isEmpty()) {
             notes.add(
                     "These super users of the target keep their own passwords: %s."

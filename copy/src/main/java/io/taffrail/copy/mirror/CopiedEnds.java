@@ -71,6 +71,11 @@ final class CopiedEnds {
         return view == null ? null : Long.valueOf(view.offset());
     }
 
+    /** Whether positions may be written in the partition. */
+    boolean has(String topic, int partition) {
+        return current.containsKey(new Key(topic, partition));
+    }
+
     /** The log start offset of the copy, or 0 if it is not known. */
     long startOf(String topic, int partition) {
         PartitionCopies.View view = current.get(new Key(topic, partition));

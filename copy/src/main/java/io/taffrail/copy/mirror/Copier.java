@@ -1,27 +1,19 @@
 package io.taffrail.copy.mirror;
 
-import io.taffrail.copy.kafka.Outcome;
-import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
-import io.taffrail.copy.kafka.PublicCluster.Setting;
 import io.taffrail.copy.kafka.Router;
-import io.taffrail.copy.kafka.TopicChanges;
-import io.taffrail.copy.kafka.TopicChanges.NewTopic;
 import io.taffrail.copy.run.Run;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import io.taffrail.kernel.runtime.Moment;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -37,13 +29,13 @@ final class Copier implements AutoCloseable {
 
     private final Clusters clusters;
     private final Predicate<String> isSelected;
-    private final Predicate<String> staysDeleted;
+
     private final int workers;
     private final Run run;
     private final Tasks tasks;
     private final PartitionCopies copies;
     private final StatusLog statusLog;
-    private final TopicChanges changes;
+    private final TopicCopy topicCopy;
     private final Set<String> problems = new HashSet<>();
     private final PartStates parts;
 
@@ -81,14 +73,14 @@ final class Copier implements AutoCloseable {
         this.clusters = clusters;
         this.metadata = metadata;
         this.isSelected = isSelected;
-        this.staysDeleted = staysDeleted;
+
         this.workers = workers;
         this.tasks = tasks;
         this.run = clusters.run();
         this.copies = new PartitionCopies(run);
         this.statusLog = new StatusLog(clusters.router(), run);
         this.parts = new PartStates(run, clusters.notes());
-        this.changes = new TopicChanges(clusters.router());
+        this.topicCopy = new TopicCopy(clusters, isSelected, staysDeleted, statusLog);
         this.layoutDueMs = run.stopwatchMs();
         this.settingsDueMs = run.stopwatchMs();
     }
@@ -174,22 +166,20 @@ final class Copier implements AutoCloseable {
     private Round followTopics() throws IOException {
         Moment began = run.now();
         layoutDueMs = run.stopwatchMs() + LAYOUT_MS;
-        List<String> omissions = new ArrayList<>();
+        TopicPlan plan;
         try {
             metadata = clusters.router().refresh();
             boolean updatesSettings = run.stopwatchMs() >= settingsDueMs;
-            Map<String, String> stale = new TreeMap<>();
-            TopicPlan plan = plan(clusters.source().refresh(), metadata, updatesSettings, stale);
-            if (apply(plan, omissions, stale)) {
+            plan = topicCopy.compare(clusters.source().refresh(), metadata, updatesSettings);
+            if (topicCopy.apply(plan)) {
                 metadata = clusters.router().refresh();
             }
             if (updatesSettings) {
                 settingsDueMs = run.stopwatchMs() + SETTINGS_MS;
-                staleSettings = stale;
+                staleSettings = plan.stale;
+            } else {
+                plan.stale.putAll(staleSettings);
             }
-            staleSettings.forEach((topic, why) ->
-                    omissions.add(
-                            "The settings of topic %s are not copied: %s".formatted(topic, why)));
         } finally {
             // The leaders of one cluster can change while the other is unavailable.
             Layout source = clusters.source().layout();
@@ -204,103 +194,7 @@ final class Copier implements AutoCloseable {
             copies.wake();
         }
         followed = began;
-        return new Round(began.wallMs(), omissions);
-    }
-
-    /**
-     * @param updatesSettings whether to read the settings of the topics that exist, too
-     */
-    TopicPlan plan(Layout source, Router.Metadata target, boolean updatesSettings)
-            throws IOException {
-        return plan(source, target, updatesSettings, new TreeMap<>());
-    }
-
-    /**
-     * @param stale receives the reason for each mirrored topic whose settings cannot be read
-     */
-    private TopicPlan plan(
-            Layout source,
-            Router.Metadata target,
-            boolean updatesSettings,
-            Map<String, String> stale)
-            throws IOException {
-        List<PublicCluster.Topic> topics = new ArrayList<>();
-        List<String> deleted = new ArrayList<>();
-        for (PublicCluster.Topic topic : source.topics().values()) {
-            if (!TopicPlan.isInternal(topic) && isSelected.test(topic.name())) {
-                if (staysDeleted.test(topic.name())) {
-                    deleted.add(topic.name());
-                } else {
-                    topics.add(topic);
-                }
-            }
-        }
-        List<String> described =
-                topics.stream()
-                        .map(PublicCluster.Topic::name)
-                        .filter(name -> updatesSettings || target.image().topic(name) == null)
-                        .toList();
-        Map<String, Outcome<Map<String, Setting>>> settings = clusters.source().settings(described);
-        var plan = new TopicPlan(source, topics, settings, target);
-        deleted.forEach(name ->
-                plan.omitted.put(
-                        name,
-                        "it was promoted and then deleted. Copy it again by starting a mirror with --topics %s, or leave it out with --exclude %s"
-                                .formatted(name, name)));
-        for (MirroredTopic topic : plan.continued) {
-            var outcome = settings.get(topic.name());
-            if (outcome != null && outcome.hasFailed() && !outcome.isRetriable()) {
-                stale.put(topic.name(), outcome.reason());
-            }
-        }
-        return plan;
-    }
-
-    /**
-     * Returns whether it has tried to change anything.
-     *
-     * @param omissions receives a sentence for each topic whose records are left out
-     * @param stale receives the reason for each topic whose settings the target rejects
-     */
-    private boolean apply(TopicPlan plan, List<String> omissions, Map<String, String> stale)
-            throws IOException {
-        plan.notes.forEach(clusters.notes()::add);
-        stale.putAll(changes.configure(plan.changed));
-        changes.grow(plan.grown)
-                .forEach((topic, why) ->
-                        omissions.add(
-                                "The new partitions of topic %s are not copied: %s"
-                                        .formatted(topic, why)));
-        create(plan);
-        plan.omitted.forEach((topic, why) -> omissions.add(omission(topic, why)));
-        return !plan.changed.isEmpty() || !plan.grown.isEmpty() || !plan.created.isEmpty();
-    }
-
-    /** A schedule follows its topic, because a copy without one could be promoted alone. */
-    private void create(TopicPlan plan) throws IOException {
-        Map<String, NewTopic> topics = new LinkedHashMap<>();
-        List<NewTopic> schedules = new ArrayList<>();
-        for (NewTopic each : plan.created) {
-            if (ScheduleTopics.hasPrefix(each.name())) {
-                schedules.add(each);
-            } else {
-                topics.put(each.name(), each);
-            }
-        }
-        plan.omitted.putAll(changes.create(List.copyOf(topics.values()), false));
-        topics.keySet().removeAll(plan.omitted.keySet());
-        for (NewTopic schedule : List.copyOf(schedules)) {
-            String topic = ScheduleTopics.targetOf(schedule.name());
-            if (!topics.containsKey(topic) && metadata.image().topic(topic) == null) {
-                schedules.remove(schedule);
-                plan.omitted.put(schedule.name(), "it needs a copy of topic " + topic);
-            }
-        }
-        plan.omitted.putAll(changes.create(schedules, false));
-    }
-
-    static String omission(String topic, String reason) {
-        return "Topic %s is not copied: %s".formatted(topic, reason);
+        return new Round(began.wallMs(), List.copyOf(plan.problems().keySet()), plan.delays);
     }
 
     private void audit() {
@@ -323,7 +217,7 @@ final class Copier implements AutoCloseable {
         Reporter as = reporter;
         if (!Primary.isStandby(clusters.router().image())) {
             statuses = withFirstProblem(statuses);
-        } else if (as != null && !statuses.isEmpty()) {
+        } else if (as != null) {
             statusLog.write(
                     as.mirrorId(),
                     new MirrorReport(
@@ -331,7 +225,7 @@ final class Copier implements AutoCloseable {
                             as.startedMs(),
                             as.source(),
                             List.copyOf(statuses.keySet()),
-                            parts.parts()));
+                            statuses.isEmpty() ? parts.withoutTopics() : parts.parts()));
         }
         statusLog.write(statuses);
         copies.onReported(statuses);

@@ -10,6 +10,7 @@ import io.taffrail.copy.kafka.TopicChanges.Change;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.protocol.client.NodeAddress;
@@ -113,6 +114,10 @@ final class Fence {
      * @return the ends of the partitions that are available
      */
     Map<PartitionRef, Long> await(List<MirroredTopic> topics) {
+        if (PassiveMode.isOn(router.image())) {
+            notes.add(
+                    "The target is passive. To let it accept writes, run `taffrail cluster mode active` there.");
+        }
         Set<PartitionRef> waiting =
                 topics.stream()
                         .flatMap(topic -> PartitionRef.allOf(topic.image()).stream())

@@ -4,14 +4,17 @@ import io.taffrail.copy.SchemaIdMargin;
 import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.Logs;
 import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.protocol.records.BatchHeader;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -32,21 +35,21 @@ public final class ForcedPromotion {
             Consumer<String> notes,
             boolean isDryRun) {
         var router = new Router(target, run);
-        List<MirroredTopic> all = MirroredTopic.allIn(router.metadata());
-        List<MirroredTopic> selected =
-                all.stream().filter(topic -> options.selects(topic.name())).toList();
-        Promotion.requireAny(selected, options, "from any cluster");
-        Promotion.requireSchedulesWithTopics(all, options);
-        List<MirroredTopic> topics =
-                selected.stream().filter(topic -> !topic.isPromoted()).toList();
-        Map<UUID, MirrorStatus> statuses = readStatuses(router, run, notes);
+        var plan = PromotionPlan.of(router.metadata(), options, null);
+        List<MirroredTopic> topics = plan.topics();
+        var log = new StatusLog(router, run);
+        Map<UUID, MirrorStatus> statuses = readStatuses(log, notes);
         Map<PartitionRef, Long> ends = new HashMap<>();
         if (!isDryRun) {
             var fence = new Fence(router, new Notes(notes));
+            var promoted = new PromotedTopics(router, log, new Notes(notes));
+            Map<UUID, MirrorStatus> last =
+                    withCurrentEnds(topics, statuses, new PublicCluster(target, run, "the target"));
             reserveSchemaIds(router, fence, topics, topics, run);
+            promoted.markDrill(topics, plan.isPartial());
             fence.promote(topics, statuses);
-            ends.putAll(fence.await(selected));
-            new PromotedTopics(router, run, new Notes(notes)).remember(selected, Map.of());
+            promoted.remember(plan.selected(), last);
+            ends.putAll(fence.await(plan.selected()));
         }
         return topics.stream()
                 .map(topic ->
@@ -54,11 +57,37 @@ public final class ForcedPromotion {
                 .toList();
     }
 
-    /** A failover must also work without them. */
-    private static Map<UUID, MirrorStatus> readStatuses(
-            Router router, Run run, Consumer<String> notes) {
+    /**
+     * A report can be seconds old. After the fence, the ends could include the target's own
+     * records.
+     */
+    private static Map<UUID, MirrorStatus> withCurrentEnds(
+            List<MirroredTopic> topics, Map<UUID, MirrorStatus> reported, PublicCluster target) {
+        Map<PartitionRef, Long> ends;
         try {
-            return new StatusLog(router, run).read();
+            target.refresh();
+            ends =
+                    target.offsetsOnce(
+                            topics.stream()
+                                    .flatMap(topic -> PartitionRef.allOf(topic.image()).stream())
+                                    .toList(),
+                            Logs.LATEST);
+        } catch (IOException | CopyException unavailable) {
+            // A failover does not wait. The reports have lower limits.
+            return Map.of();
+        }
+        Map<UUID, MirrorStatus> statuses = new LinkedHashMap<>();
+        topics.forEach(topic ->
+                statuses.put(
+                        topic.image().id(),
+                        TopicStatus.withEnds(topic, reported.get(topic.image().id()), ends)));
+        return statuses;
+    }
+
+    /** A failover must also work without them. */
+    private static Map<UUID, MirrorStatus> readStatuses(StatusLog log, Consumer<String> notes) {
+        try {
+            return log.read();
         } catch (CopyException e) {
             notes.accept("It is not known what may be missing. " + e.getMessage());
             return Map.of();

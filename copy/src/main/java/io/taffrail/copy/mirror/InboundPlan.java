@@ -1,7 +1,6 @@
 package io.taffrail.copy.mirror;
 
 import io.taffrail.kernel.access.InboundEndpoint;
-import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -15,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how the inbound endpoints of the mirrored topics must change to match the source's. A
- * copy keeps its URL, and accepts nothing until its topic is promoted. Pure.
+ * Decides how the inbound endpoints of the target must change to match the source's. A copy keeps
+ * its URL, and accepts nothing until its topic is promoted. Pure.
  */
 final class InboundPlan {
 
@@ -35,15 +34,15 @@ final class InboundPlan {
     InboundPlan(
             MetadataImage source,
             MetadataImage target,
-            Set<String> topics,
+            Predicate<String> topics,
+            Ownership ownership,
             Trust trust,
             Predicate<String> isCopy,
             boolean onlyRemoves) {
         Map<InboundEndpoint.Id, InboundEndpoint> originals = source.access().inbound();
         Set<InboundEndpoint.Id> all = new TreeSet<>(originals.keySet());
         all.addAll(target.access().inbound().keySet());
-        all.removeIf(id ->
-                !topics.contains(id.topic()) || !MirrorConfigs.isMirrored(target, id.topic()));
+        all.removeIf(id -> !topics.test(id.topic()));
         for (InboundEndpoint.Id id : all) {
             InboundEndpoint own = target.access().inbound().get(id);
             // The promotion pauses the original, so that the copy can take over.
@@ -52,11 +51,22 @@ final class InboundPlan {
                             ? original.withStandbyPause(false, original.revision())
                             : null;
             boolean isForeign = own != null && !own.equals(wanted) && !isCopy.test(markOf(own));
-            if (onlyRemoves) {
+            boolean isRetired = ownership.isRetired(id.topic(), source);
+            // An endpoint of any other topic would accept events at once.
+            if (onlyRemoves || !(isRetired || ownership.mirrored().contains(id.topic()))) {
                 wanted =
-                        own != null && wanted != null && own.secrets().equals(wanted.secrets())
+                        own != null
+                                        && wanted != null
+                                        && own.urlId().equals(wanted.urlId())
+                                        && own.secrets().equals(wanted.secrets())
                                 ? own
                                 : null;
+            }
+            if (!ownership.isWithSource(id.topic())) {
+                if (isRetired && !isForeign && !Objects.equals(own, wanted)) {
+                    problems.add(ownership.difference(id.toString(), "--exclude " + id.topic()));
+                }
+                continue;
             }
             String why =
                     wanted == null

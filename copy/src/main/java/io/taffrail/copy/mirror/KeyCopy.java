@@ -10,6 +10,7 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchWriter;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Appends the idempotency keys of a Taffrail source to the target's own. A key is copied only after
@@ -43,8 +43,8 @@ final class KeyCopy {
     /** Waits for the records that the source has now. */
     @FunctionalInterface
     interface Records {
-        /** Returns null once they are copied, and otherwise the result of the round. */
-        @Nullable Round await() throws IOException;
+        /** Returns the problems that keep the keys from being copied; none once the records are. */
+        List<String> await() throws IOException;
     }
 
     KeyCopy(Clusters clusters, StatusLog statusLog) {
@@ -55,7 +55,7 @@ final class KeyCopy {
     }
 
     /**
-     * @param isDryRun whether the records are withheld, and the target must not change
+     * @param isDryRun whether it only returns the problems
      */
     Round copy(Records records, boolean isDryRun) throws IOException {
         var round = new Round(clusters.run().nowMs(), List.of());
@@ -72,8 +72,9 @@ final class KeyCopy {
         if (ends.isEmpty()) {
             return round;
         }
-        if (records.await() instanceof Round withheld) {
-            return withheld;
+        List<String> problems = records.await();
+        if (isDryRun || !problems.isEmpty()) {
+            return new Round(MirrorStatus.UNKNOWN, problems);
         }
         Map<String, String> settings =
                 new TreeMap<>(image.configs(ConfigResource.topic(topic.name())));

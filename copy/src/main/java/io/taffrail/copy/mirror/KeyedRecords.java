@@ -1,6 +1,5 @@
 package io.taffrail.copy.mirror;
 
-import io.taffrail.copy.kafka.Logs;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
@@ -12,8 +11,6 @@ import io.taffrail.kernel.mirror.MirrorStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,19 +50,19 @@ final class KeyedRecords {
     }
 
     /**
-     * Why the keys that were read before this call must not be copied; null if waiting for the
+     * Why the keys that were read before this call must not be copied; empty if waiting for the
      * copies of the topics is enough.
      */
-    static @Nullable String obstacle(Clusters clusters, Map<UUID, MirrorStatus> statuses) {
-        for (MirroredTopic topic : topics(clusters)) {
-            MirrorStatus status = statuses.get(topic.image().id());
-            if (topic.isPromoted() && hasLaterRecords(clusters, topic, status)) {
-                return problem(
-                        "topic %s is promoted, and may lack records of the source"
-                                .formatted(topic.name()));
-            }
-        }
-        return null;
+    static List<String> obstacles(Clusters clusters, StatusLog log) throws IOException {
+        List<MirroredTopic> promoted =
+                topics(clusters).stream().filter(MirroredTopic::isPromoted).toList();
+        return TopicCopy.leftBehind(clusters, promoted, log).keySet().stream()
+                .map(topic ->
+                        problem(
+                                        "topic %s is promoted, and may lack records of the source"
+                                                .formatted(topic))
+                                + " Delete the topic in the cluster that no longer uses it.")
+                .toList();
     }
 
     static String problem(String cause) {
@@ -84,22 +81,5 @@ final class KeyedRecords {
                         "topic %s lacks partitions in the target".formatted(topic.name()));
             }
         }
-    }
-
-    private static boolean hasLaterRecords(
-            Clusters clusters, MirroredTopic topic, @Nullable MirrorStatus status) {
-        PublicCluster.Topic original = topic.in(clusters.source().layout());
-        if (original == null) {
-            return false;
-        }
-        List<PartitionRef> partitions =
-                IntStream.range(0, original.partitions()).mapToObj(original::partition).toList();
-        return clusters.source().offsets(partitions, Logs.LATEST).entrySet().stream()
-                .anyMatch(end ->
-                        end.getValue()
-                                > Math.max(
-                                        0,
-                                        PartitionCopies.statusOf(end.getKey(), status)
-                                                .copiedEndOffset()));
     }
 }

@@ -64,11 +64,7 @@ final class Marks {
      */
     void around(Collection<String> copied, Collection<String> removed, Tasks.Action change)
             throws IOException {
-        write(
-                copied.stream()
-                        .filter(name -> !Objects.equals(log.mark(idOf(name)), PRESENT))
-                        .toList(),
-                PRESENT);
+        add(copied);
         change.run();
         write(removed, run.nowMs());
         expiring.addAll(removed);
@@ -77,11 +73,21 @@ final class Marks {
         expired.forEach(expiring::remove);
     }
 
+    void add(Collection<String> names) {
+        write(
+                names.stream()
+                        .filter(name -> !Objects.equals(log.mark(idOf(name)), PRESENT))
+                        .toList(),
+                PRESENT);
+    }
+
     void delete(Collection<String> names) {
         write(names, null);
     }
 
     private void write(Collection<String> names, @Nullable Long value) {
-        log.writeMarks(names.stream().map(this::idOf).toList(), value);
+        if (!names.isEmpty()) {
+            log.writeMarks(names.stream().map(this::idOf).toList(), value);
+        }
     }
 }

@@ -84,7 +84,9 @@ public final class Mirror {
         this.workers = workers;
         this.run = run;
         this.tasks = new Tasks(run, clusters.notes());
-        this.promoted = new PromotedTopics(clusters.router(), run, clusters.notes());
+        this.promoted =
+                new PromotedTopics(
+                        clusters.router(), new StatusLog(clusters.router(), run), clusters.notes());
     }
 
     /** Returns after {@link #stop}. It throws only if it cannot start. */
@@ -102,22 +104,22 @@ public final class Mirror {
             }
             UUID id = options.mirrorId(clusters.source().layout().clusterId());
             copier.start(new Copier.Reporter(id, sourceAddress, run.nowMs(), kinds));
-            var positions = new PositionCopy(clusters, options, copier.copies());
+            var positions =
+                    new PositionCopy(clusters, options, copier.copies(), copier.statusLog());
             repeat(
                     copier,
                     Kind.GROUPS,
                     POSITIONS_MS,
                     () -> copyPositions(positions, copier.copies()));
             var sourceQueues = new SourceQueues(clusters, options);
-            var queues = new QueueCopy(clusters, options, copier.copies());
+            var queues = new QueueCopy(clusters, options, copier.copies(), copier.statusLog());
             var inbound = new InboundCopy(clusters, options, copier.statusLog());
             repeat(
                     copier,
                     Kind.QUEUES,
                     QUEUES_MS,
                     () -> {
-                        List<String> problems =
-                                inbound.copy(topicsOf(copier.copies().views()), false);
+                        List<String> problems = inbound.copy(false);
                         return copyQueues(sourceQueues, queues, copier.copies()).with(problems);
                     });
             var keys = new KeyCopy(clusters, copier.statusLog());
@@ -222,7 +224,7 @@ public final class Mirror {
     }
 
     private Round copyKeys(KeyCopy keys, Copier copier) throws IOException {
-        if (!clusters.source().isTaffrail() || hasPromotedTopic(copier)) {
+        if (!clusters.source().isTaffrail()) {
             return Round.OFF;
         }
         return keys.copy(
@@ -236,15 +238,10 @@ public final class Mirror {
                         tasks.pause(PartitionCopies.POLL_MS / 2);
                     }
                     KeyedRecords.requireAllPartitions(clusters);
-                    return hasPromotedTopic(copier) ? Round.OFF : null;
+                    clusters.router().refresh();
+                    return KeyedRecords.obstacles(clusters, copier.statusLog());
                 },
                 false);
-    }
-
-    /** Once a topic is promoted, a key of the source can refer to records that are never copied. */
-    private boolean hasPromotedTopic(Copier copier) throws IOException {
-        return MirroredTopic.firstMoved(clusters, copier.statusLog().statuses()) != null
-                || KeyedRecords.topics(clusters).stream().anyMatch(MirroredTopic::isPromoted);
     }
 
     /** Whether the mirrors of the source's other topics have the records as of that time. */
@@ -274,11 +271,18 @@ public final class Mirror {
         Predicate<String> staysDeleted =
                 name -> !options.topics().contains(name) && staysDeleted(name);
         var copier = new Copier(clusters, target, options::copies, staysDeleted, workers, tasks);
+        copier.statusLog().read();
         TopicPlan plan =
                 clusters.source()
                         .retry(
                                 "read the topics",
-                                () -> copier.plan(clusters.source().layout(), target, true));
+                                () ->
+                                        new TopicCopy(
+                                                        clusters,
+                                                        options::copies,
+                                                        staysDeleted,
+                                                        copier.statusLog())
+                                                .compare(clusters.source().layout(), target, true));
         plan.omitted.putAll(
                 clusters.router()
                         .retry(
@@ -287,7 +291,7 @@ public final class Mirror {
                                         new TopicChanges(clusters.router())
                                                 .create(plan.created, true)));
         plan.notes.forEach(clusters.notes()::add);
-        plan.omitted.forEach((topic, why) -> clusters.notes().add(Copier.omission(topic, why)));
+        plan.problems().keySet().forEach(clusters.notes()::add);
         List<PlannedTopic> topics = describe(plan, target);
         Set<String> copied =
                 topics.stream()
@@ -299,7 +303,11 @@ public final class Mirror {
                         .retry(
                                 "read the groups",
                                 () ->
-                                        new PositionCopy(clusters, options, copier.copies())
+                                        new PositionCopy(
+                                                        clusters,
+                                                        options,
+                                                        copier.copies(),
+                                                        copier.statusLog())
                                                 .read(copied::contains, false));
         Notes notes = clusters.notes();
         groups.unreadable().forEach((group, why) -> notes.add(PositionCopy.problem(group, why)));
@@ -311,7 +319,7 @@ public final class Mirror {
         queues.read().problems().forEach(notes::add);
         var access = new AccessCopy(clusters, options, copier.statusLog(), true);
         if (options.withAcls()) {
-            copier.statusLog().read();
+
             clusters.source()
                     .retry("read the access control", () -> access.copy().orThrow())
                     .problems()

@@ -11,11 +11,9 @@ import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,21 +57,6 @@ record MirroredTopic(
                 slash < 0 ? "" : source.substring(slash + 1),
                 !MirrorConfigs.isMirrored(own),
                 policy.contains("compact"));
-    }
-
-    /**
-     * A topic of the source whose clients have moved to the target, or null. One that was promoted
-     * because its copy had stopped does not count: the rest is still a standby.
-     */
-    static @Nullable String firstMoved(Clusters clusters, Map<UUID, MirrorStatus> statuses)
-            throws IOException {
-        Layout source = clusters.source().layout();
-        return allIn(clusters.router().refresh()).stream()
-                .filter(topic -> topic.isPromoted() && topic.isFrom(source))
-                .filter(topic -> !hasStopped(statuses.get(topic.image().id())))
-                .map(MirroredTopic::name)
-                .findFirst()
-                .orElse(null);
     }
 
     static boolean hasStopped(@Nullable MirrorStatus status) {

@@ -1,6 +1,7 @@
 package io.taffrail.copy.mirror;
 
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -28,5 +29,16 @@ final class Notes {
     /** The sentence no longer applies, so it is passed on if it applies again. */
     synchronized void forget(String sentence) {
         passed.remove(sentence);
+    }
+
+    /** Adds a sentence that lists the names, if there are any. */
+    void add(String format, Set<String> names) {
+        about(format, names).ifPresent(this::add);
+    }
+
+    static Optional<String> about(String format, Set<String> names) {
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(format.formatted(String.join(", ", names)));
     }
 }

@@ -4,7 +4,6 @@ import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.mirror.MirrorCoverage;
-import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import java.util.List;
 import java.util.Map;
@@ -82,15 +81,6 @@ public record Overview(List<TopicStatus> topics, List<KindStatus> kinds, List<St
                 ? List.of(
                         "The copy of %s is more than a minute behind.".formatted(row.kind().text()))
                 : row.problems();
-    }
-
-    /** Whether a promotion has ended the copy of access control. */
-    public boolean haveClientsMoved() {
-        return topics.stream().anyMatch(each -> each.state().equals("promoted"))
-                && kinds.stream()
-                        .noneMatch(each ->
-                                each.id().equals(MirrorReport.Kind.ACCESS.id())
-                                        && each.copiedUpToMs() != null);
     }
 
     /** Whether the cluster has, or is about to have, an alert about the mirror. */

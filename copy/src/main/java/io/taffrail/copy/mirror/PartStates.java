@@ -107,4 +107,16 @@ final class PartStates {
     synchronized List<Part> parts() {
         return List.copyOf(parts.values());
     }
+
+    /**
+     * Without a mirrored topic, the source may be gone. Only the topics that are left behind
+     * matter.
+     */
+    synchronized List<Part> withoutTopics() {
+        return List.of(
+                new Part(
+                        Kind.RECORDS,
+                        MirrorStatus.UNKNOWN,
+                        lastingProblems.getOrDefault(Kind.RECORDS, List.of())));
+    }
 }

@@ -7,6 +7,7 @@ import io.taffrail.copy.kafka.Leader;
 import io.taffrail.copy.kafka.Outcome;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.client.NodeAddress;
 import java.io.IOException;
@@ -21,16 +22,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the offsets of groups and the log start offsets. Used by one thread.
  *
  * <p>The start offsets are read first and applied last, because an application commits records
- * before it deletes them. A group that has had members in the target moves only forward, because a
- * higher offset may be their work. Any other also follows the source back.
+ * before it deletes them. A group equals its original, also after a rewind or a deletion. The
+ * exception is a group of Kafka that has had members in the target: it has moved early, and goes
+ * only forward.
  */
 final class PositionCopy {
 
@@ -39,6 +43,7 @@ final class PositionCopy {
     private final Clusters clusters;
     private final MirrorOptions options;
     private final PartitionCopies copies;
+    private final Marks marks;
     private final Groups sourceGroups;
     private final Groups targetGroups;
 
@@ -51,6 +56,7 @@ final class PositionCopy {
      */
     record Snapshot(
             long readMs,
+            Predicate<String> topics,
             Map<String, List<Commit>> offsets,
             Set<String> active,
             Map<String, String> unreadable,
@@ -61,7 +67,7 @@ final class PositionCopy {
         /** They keep a higher offset, because they have had members in the target. */
         final Set<String> ahead = new TreeSet<>();
 
-        /** They keep a lower one, because they have members there. */
+        /** They keep their offsets, because they have members there. */
         final Set<String> active = new TreeSet<>();
 
         /** They are at the end of a copy, because their offset is beyond it. */
@@ -83,6 +89,42 @@ final class PositionCopy {
             } else {
                 problems.add(problem(group, outcome.reason()));
             }
+        }
+
+        /** A group that does not exist has no offsets. */
+        private <T> Map<String, T> successes(Map<String, Outcome<T>> outcomes) {
+            Map<String, T> values = new TreeMap<>();
+            outcomes.forEach((group, outcome) -> {
+                if (outcome.hasFailed() && !outcome.isUnknownGroup()) {
+                    onFailure(group, outcome);
+                } else {
+                    values.put(group, outcome.value());
+                }
+            });
+            return values;
+        }
+
+        /** Returns whether the target has made the change. */
+        private boolean onChange(String group, Outcome<Boolean> outcome) {
+            if (outcome.hasFailed()) {
+                onFailure(group, outcome);
+            } else if (!outcome.value()) {
+                delays.add(omission(group, "a member has joined it in the target."));
+            }
+            return !outcome.hasFailed() && outcome.value();
+        }
+
+        /** Names the groups that will not continue at the offsets of the source. */
+        void describe(Notes notes) {
+            notes.add(
+                    "These groups have members in the target, and keep their offsets there: %s.",
+                    active);
+            notes.add(
+                    "These groups have had members in the target, and keep offsets that are higher than in the source: %s. To move them, use `taffrail group reset`.",
+                    ahead);
+            notes.add(
+                    "These groups have offsets beyond the end of a partition, and continue at its end instead of applying auto.offset.reset: %s. To move them, use `taffrail group reset`.",
+                    limited);
         }
 
         Round round() {
@@ -107,7 +149,8 @@ final class PositionCopy {
         }
     }
 
-    PositionCopy(Clusters clusters, MirrorOptions options, PartitionCopies copies) {
+    PositionCopy(Clusters clusters, MirrorOptions options, PartitionCopies copies, StatusLog log) {
+        this.marks = new Marks(log, clusters);
         this.clusters = clusters;
         this.options = options;
         this.copies = copies;
@@ -184,79 +227,248 @@ final class PositionCopy {
                 active.add(name);
             }
         }
-        return new Snapshot(readMs, offsets, active, unreadable, delays);
+        return new Snapshot(readMs, topics, offsets, active, unreadable, delays);
+    }
+
+    /**
+     * One group in both clusters.
+     *
+     * @param own all its offsets in the target
+     * @param original its offsets in the source
+     * @param isExact whether those were read after the target's, so that it may follow them
+     *     backward
+     */
+    private record Pair(
+            String name,
+            NodeAddress coordinator,
+            @Nullable Group inTarget,
+            List<Commit> own,
+            List<Commit> original,
+            boolean isExact) {
+
+        /** The offsets that only the target has. */
+        Stream<Commit> surplus() {
+            Map<Key, Commit> originals = byKey(name, original);
+            return own.stream().filter(each -> !originals.containsKey(Key.of(name, each)));
+        }
+
+        boolean anyMatch(
+                Predicate<String> topics, BiPredicate<@Nullable Commit, Commit> ownAndOriginal) {
+            Map<Key, Commit> has = byKey(name, own);
+            return original.stream()
+                    .anyMatch(each ->
+                            topics.test(each.topic())
+                                    && ownAndOriginal.test(has.get(Key.of(name, each)), each));
+        }
+    }
+
+    static String markOf(String group) {
+        return "offsets " + group;
+    }
+
+    /** Like {@link #commit}, but it changes nothing. */
+    Result check(Snapshot source) throws IOException {
+        var result = new Result(source);
+        compare(source, result);
+        return result;
     }
 
     /** An error of one group does not affect the others. */
     Result commit(Snapshot source) throws IOException {
         var result = new Result(source);
-        if (source.offsets().isEmpty()) {
+        List<Pair> pairs = compare(source, result);
+        if (pairs.isEmpty()) {
             return result;
         }
-        Map<String, NodeAddress> coordinators = coordinatorsInTarget(source, result);
-        var existing = targetGroups.offsets(coordinators, false);
+        // After both clusters are read, so that no work after a promotion is taken for a
+        // difference.
         var ends = new CopiedEnds(clusters, copies.views(), source.readMs());
-        Map<Key, Commit> own = byKey(existing);
-        Map<Key, Commit> movedBack = movedBack(source, own, result);
-        for (var entry : existing.entrySet()) {
-            String group = entry.getKey();
-            if (entry.getValue().hasFailed()) {
-                result.onFailure(group, entry.getValue());
-                continue;
-            }
-            List<Commit> commits = new ArrayList<>();
-            for (Commit read : source.offsets().getOrDefault(group, List.of())) {
-                Key key = Key.of(group, read);
-                Commit original = movedBack.getOrDefault(key, read);
-                Long endOffset =
-                        ends.endFor(original.topic(), original.partition(), original.offset());
-                if (endOffset == null) {
-                    continue;
-                }
-                Commit wanted = original;
-                if (!isCopied(original, endOffset)) {
-                    wanted = new Commit(original.topic(), original.partition(), endOffset, "");
-                    result.limited.add(group);
-                }
-                Commit has = own.get(key);
-                if (has == null
-                        || isOutdated(has, original, wanted)
-                        || movedBack.containsKey(key)) {
-                    commits.add(wanted);
-                }
-            }
+        if (clusters.router().image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.DRILLS) {
+            marks.add(pairs.stream().map(pair -> markOf(pair.name())).toList());
+        }
+        for (Pair pair : pairs) {
+            List<Commit> commits = commitsOf(pair, source.topics(), ends, result);
             if (!commits.isEmpty()) {
-                commit(Objects.requireNonNull(coordinators.get(group)), group, commits, result);
+                result.onChange(
+                        pair.name(), targetGroups.commit(pair.coordinator(), pair.name(), commits));
+            }
+            if (pair.isExact()) {
+                deleteSurplus(pair, ends, result);
             }
         }
         result.copiedUpToMs = ends.copiedUpToMs();
         return result;
     }
 
-    /** Like {@link #commit}, but it changes nothing, and finds only the groups that are ahead. */
-    Result preview(Snapshot source) throws IOException {
-        var result = new Result(source);
-        movedBack(
-                source,
-                byKey(targetGroups.offsets(coordinatorsInTarget(source, result), false)),
-                result);
-        return result;
+    /** Returns the groups that can follow the source, and adds the others to the result. */
+    private List<Pair> compare(Snapshot source, Result result) throws IOException {
+        boolean isStandby = clusters.source().isTaffrail();
+        List<Pair> pairs = new ArrayList<>();
+        List<Pair> backward = new ArrayList<>();
+        for (Pair pair : readTarget(source, result)) {
+            boolean hasMembers = pair.inTarget() instanceof Group group && group.hasMembers();
+            boolean hasMoved =
+                    !isStandby && pair.inTarget() instanceof Group group && group.hasHadMembers();
+            boolean isAhead = pair.anyMatch(source.topics(), PositionCopy::isAhead);
+            boolean hasSurplus = pair.surplus().map(Commit::topic).anyMatch(source.topics());
+            boolean differs =
+                    hasSurplus
+                            || pair.anyMatch(
+                                    source.topics(),
+                                    (has, original) ->
+                                            has == null || has.offset() != original.offset());
+            boolean isKept = hasMembers ? differs : hasMoved && isAhead;
+            if (isKept && (isStandby || source.active().contains(pair.name()))) {
+                result.problems.add(
+                        omission(
+                                pair.name(),
+                                (hasMembers
+                                                ? "it has members in the target. Stop them"
+                                                : "it is in use in the source, but has read further in the target. Delete it there")
+                                        + ", or add --exclude-groups "
+                                        + pair.name()
+                                        + "."));
+            } else if (isKept) {
+                (hasMembers ? result.active : result.ahead).add(pair.name());
+            }
+            if (!hasMembers) {
+                boolean isEmpty = pair.own().isEmpty() && pair.original().isEmpty();
+                (!hasMoved && (isAhead || hasSurplus || isEmpty) ? backward : pairs).add(pair);
+            }
+        }
+        pairs.addAll(readAgain(backward, result));
+        return pairs;
     }
 
-    private Map<String, NodeAddress> coordinatorsInTarget(Snapshot source, Result result)
-            throws IOException {
+    /** The source's groups, and the earlier copies. */
+    private List<Pair> readTarget(Snapshot source, Result result) throws IOException {
         clusters.target().refresh();
-        Map<String, NodeAddress> coordinators = new TreeMap<>();
-        targetGroups
-                .find(source.offsets().keySet())
-                .forEach((group, outcome) -> {
-                    if (outcome.hasFailed()) {
-                        result.onFailure(group, outcome);
+        Map<String, Group> listed = targetGroups.list();
+        Set<String> names = new TreeSet<>(source.offsets().keySet());
+        listed.forEach((name, group) -> {
+            if (!group.isShareGroup()
+                    && options.selectsGroup(name)
+                    && marks.has(markOf(name))
+                    && !source.unreadable().containsKey(name)) {
+                names.add(name);
+            } else if (group.isShareGroup() && names.remove(name)) {
+                result.problems.add(
+                        omission(
+                                name,
+                                "the target has a queue of that name. Delete that group, or add --exclude-groups "
+                                        + name
+                                        + "."));
+            }
+        });
+        Map<String, NodeAddress> coordinators = result.successes(targetGroups.find(names));
+        List<Pair> pairs = new ArrayList<>();
+        result.successes(targetGroups.offsets(coordinators, false))
+                .forEach((name, own) -> {
+                    if (own.isEmpty() || listed.containsKey(name)) {
+                        pairs.add(
+                                new Pair(
+                                        name,
+                                        Objects.requireNonNull(coordinators.get(name)),
+                                        listed.get(name),
+                                        own,
+                                        source.offsets().getOrDefault(name, List.of()),
+                                        false));
                     } else {
-                        coordinators.put(group, outcome.value());
+                        result.delays.add(omission(name, "its coordinator is changing."));
                     }
                 });
-        return coordinators;
+        return pairs;
+    }
+
+    /**
+     * Another process may have copied later offsets since the snapshot. Unlike a listing, a request
+     * by name also tells a deleted group from one that the user may not describe.
+     */
+    private List<Pair> readAgain(List<Pair> pairs, Result result) throws IOException {
+        var outcomes =
+                sourceGroups.offsets(
+                        result.successes(
+                                sourceGroups.find(pairs.stream().map(Pair::name).toList())),
+                        false);
+        Map<String, List<Commit>> latest = result.successes(outcomes);
+        return pairs.stream()
+                .filter(pair -> latest.containsKey(pair.name()))
+                .map(pair ->
+                        new Pair(
+                                pair.name(),
+                                pair.coordinator(),
+                                pair.inTarget(),
+                                pair.own(),
+                                notBeyond(pair, Objects.requireNonNull(latest.get(pair.name()))),
+                                true))
+                .toList();
+    }
+
+    /**
+     * Only the snapshot's offsets have waited for their output, so a later one moves no group
+     * forward.
+     */
+    private static List<Commit> notBeyond(Pair pair, List<Commit> latest) {
+        Map<Key, Commit> limits = byKey(pair.name(), pair.own());
+        pair.original()
+                .forEach(each ->
+                        limits.merge(
+                                Key.of(pair.name(), each),
+                                each,
+                                (has, read) -> isAhead(has, read) ? has : read));
+        return latest.stream()
+                .flatMap(each ->
+                        Stream.ofNullable(limits.get(Key.of(pair.name(), each)))
+                                .map(limit -> isAhead(each, limit) ? limit : each))
+                .toList();
+    }
+
+    private static List<Commit> commitsOf(
+            Pair pair, Predicate<String> topics, CopiedEnds ends, Result result) {
+        Map<Key, Commit> own = byKey(pair.name(), pair.own());
+        List<Commit> commits = new ArrayList<>();
+        for (Commit original : pair.original()) {
+            Long endOffset =
+                    topics.test(original.topic())
+                            ? ends.endFor(original.topic(), original.partition(), original.offset())
+                            : null;
+            if (endOffset == null) {
+                continue;
+            }
+            Commit wanted = original;
+            if (!isCopied(original, endOffset)) {
+                wanted = new Commit(original.topic(), original.partition(), endOffset, "");
+                result.limited.add(pair.name());
+            }
+            Commit has = own.get(Key.of(pair.name(), original));
+            if (has == null
+                    || isOutdated(has, original, wanted)
+                    || (pair.isExact() && isAhead(has, original))) {
+                commits.add(wanted);
+            }
+        }
+        return commits;
+    }
+
+    private void deleteSurplus(Pair pair, CopiedEnds ends, Result result) throws IOException {
+        List<Commit> surplus =
+                pair.surplus().filter(each -> ends.has(each.topic(), each.partition())).toList();
+        if (pair.original().isEmpty() && surplus.equals(pair.own())) {
+            if (result.onChange(
+                    pair.name(), targetGroups.delete(pair.coordinator(), pair.name()))) {
+                marks.delete(List.of(markOf(pair.name())));
+            }
+        } else if (!surplus.isEmpty()) {
+            result.onChange(
+                    pair.name(),
+                    targetGroups.deleteOffsets(pair.coordinator(), pair.name(), surplus));
+        }
+    }
+
+    private static Map<Key, Commit> byKey(String group, List<Commit> commits) {
+        Map<Key, Commit> found = new HashMap<>();
+        commits.forEach(each -> found.put(Key.of(group, each), each));
+        return found;
     }
 
     private static Map<Key, Commit> byKey(Map<String, Outcome<List<Commit>>> groups) {
@@ -264,41 +476,6 @@ final class PositionCopy {
         groups.forEach((group, outcome) ->
                 outcome.value().forEach(each -> commits.put(Key.of(group, each), each)));
         return commits;
-    }
-
-    /**
-     * The lower offsets to which groups must follow the source. The source is read again, because
-     * another process may have copied later offsets since the snapshot.
-     *
-     * @param own the offsets in the target
-     */
-    private Map<Key, Commit> movedBack(Snapshot source, Map<Key, Commit> own, Result result)
-            throws IOException {
-        Set<String> groups = new TreeSet<>();
-        source.offsets()
-                .forEach((group, commits) -> {
-                    if (commits.stream()
-                            .anyMatch(each -> isAhead(own.get(Key.of(group, each)), each))) {
-                        groups.add(group);
-                    }
-                });
-        Map<String, Group> listed = groups.isEmpty() ? Map.of() : targetGroups.list();
-        for (String name : groups) {
-            Group group = listed.get(name);
-            if (group == null) {
-                throw new IOException("the coordinator of group " + name + " is changing");
-            }
-            if (group.hasHadMembers()) {
-                result.ahead.add(name);
-            }
-        }
-        groups.removeAll(result.ahead);
-        Map<Key, Commit> latest =
-                byKey(
-                        Groups.orThrowIfRetriable(
-                                sourceGroups.offsets(sourceGroups.coordinators(groups), false)));
-        latest.entrySet().removeIf(each -> !isAhead(own.get(each.getKey()), each.getValue()));
-        return latest;
     }
 
     private static boolean isAhead(@Nullable Commit has, Commit original) {
@@ -316,10 +493,7 @@ final class PositionCopy {
                         && !has.equals(original));
     }
 
-    /**
-     * The groups that have an offset for a partition of these topics only in the target. The mirror
-     * deletes no offsets, because the source also omits those that its user may not describe.
-     */
+    /** The groups that have an offset for a partition of these topics only in the target. */
     Set<String> onlyInTarget(Snapshot source, Predicate<String> topics) throws IOException {
         clusters.target().refresh();
         Map<String, NodeAddress> coordinators = new TreeMap<>();
@@ -341,16 +515,6 @@ final class PositionCopy {
                 .filter(key -> topics.test(key.topic()))
                 .map(Key::group)
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private void commit(NodeAddress coordinator, String group, List<Commit> commits, Result result)
-            throws IOException {
-        Outcome<Boolean> outcome = targetGroups.commit(coordinator, group, commits);
-        if (outcome.hasFailed()) {
-            result.onFailure(group, outcome);
-        } else if (!outcome.value()) {
-            result.active.add(group);
-        }
     }
 
     /**

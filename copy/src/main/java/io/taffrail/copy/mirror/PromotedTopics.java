@@ -4,8 +4,8 @@ import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
-import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import java.nio.charset.StandardCharsets;
@@ -33,10 +33,10 @@ final class PromotedTopics {
     /** The marks have been read since the target applied this index of its metadata log. */
     private long checkedIndex = -1;
 
-    PromotedTopics(Router router, Run run, Notes notes) {
+    PromotedTopics(Router router, StatusLog log, Notes notes) {
         this.router = router;
         this.notes = notes;
-        this.log = new StatusLog(router, run);
+        this.log = log;
     }
 
     /**
@@ -55,6 +55,35 @@ final class PromotedTopics {
                     "The topics are promoted, but a mirror can copy them again if you delete them. Stop it, or repeat this command. "
                             + e.getMessage());
         }
+    }
+
+    /**
+     * Precedes the fence. Without the marks, a mirror reports differences instead of copying them.
+     */
+    void markDrill(List<MirroredTopic> topics, boolean isDrill) {
+        List<UUID> marks =
+                topics.stream()
+                        .filter(topic -> isDrill(log, topic) != isDrill)
+                        .map(PromotedTopics::drillMarkOf)
+                        .toList();
+        try {
+            if (!marks.isEmpty()
+                    && router.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.DRILLS) {
+                log.writeMarks(marks, isDrill ? Long.valueOf(0) : null);
+            }
+        } catch (CopyException e) {
+            notes.add("Cannot record whether this is a drill. " + e.getMessage());
+        }
+    }
+
+    static boolean isDrill(StatusLog log, MirroredTopic topic) {
+        return log.mark(drillMarkOf(topic)) != null;
+    }
+
+    private static UUID drillMarkOf(MirroredTopic topic) {
+        return UUID.nameUUIDFromBytes(
+                (topic.sourceClusterId() + "/drill " + topic.image().id())
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     /** Those of the source's topics that the target lacks can be copied again. */

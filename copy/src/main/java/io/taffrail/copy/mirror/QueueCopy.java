@@ -2,7 +2,6 @@ package io.taffrail.copy.mirror;
 
 import io.taffrail.copy.backup.StoredQueues;
 import io.taffrail.copy.kafka.Administration;
-import io.taffrail.copy.kafka.Administration.Commit;
 import io.taffrail.copy.kafka.Groups;
 import io.taffrail.copy.kafka.Groups.Group;
 import io.taffrail.copy.kafka.Positions;
@@ -19,6 +18,8 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.mirror.MirrorStatus;
+import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.wire.QueueKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,6 +48,7 @@ final class QueueCopy {
     private final Clusters clusters;
     private final MirrorOptions options;
     private final PartitionCopies copies;
+    private final StatusLog log;
     private final Groups groups;
     private final ShareGroups shareGroups;
     private final QueueStates states;
@@ -56,9 +58,6 @@ final class QueueCopy {
 
     /** What this process has last written for each queue. */
     private final Map<Queue, Written> written = new HashMap<>();
-
-    /** The source's queues when the target's were last compared with them, or null. */
-    private @Nullable Set<Queue> compared;
 
     // These belong to the round in progress.
     private final List<String> problems = new ArrayList<>();
@@ -71,7 +70,8 @@ final class QueueCopy {
      */
     private record Written(UUID topicId, Map<Integer, Object> positions) {}
 
-    QueueCopy(Clusters clusters, MirrorOptions options, PartitionCopies copies) {
+    QueueCopy(Clusters clusters, MirrorOptions options, PartitionCopies copies, StatusLog log) {
+        this.log = log;
         this.clusters = clusters;
         this.options = options;
         this.copies = copies;
@@ -83,9 +83,32 @@ final class QueueCopy {
         this.sourceQueues = new SourceQueues(clusters, options);
     }
 
-    Round copy(Snapshot source) throws IOException {
-        if (source.queues().isEmpty() && source.settings().isEmpty() && markedGroups().isEmpty()) {
+    /** The problems that {@link #copy} would have. It changes nothing. */
+    Round check(Snapshot source) throws IOException {
+        if (!begin(source)) {
             return source.read();
+        }
+        QueuePlan plan = plan(source, source.topics()::contains);
+        source.queues().keySet().stream()
+                .filter(queue -> !plan.foreign.contains(queue.group()))
+                .forEach(
+                        queue -> attempt(queue, "copied", () -> requireReplaceable(queue, source)));
+        deletedIn(source, source.topics()::contains)
+                .forEach(queue ->
+                        attempt(
+                                "deletion of " + queue,
+                                "copied",
+                                () -> requireDeletable(queue, source)));
+        return new Round(MirrorStatus.UNKNOWN, List.copyOf(problems), List.copyOf(delays));
+    }
+
+    /** Reads the target. Returns false if neither cluster has anything to compare. */
+    private boolean begin(Snapshot source) throws IOException {
+        boolean hasWebhooks =
+                source.image() instanceof MetadataImage image
+                        && !image.access().webhooks().isEmpty();
+        if (source.queues().isEmpty() && !hasWebhooks && markedGroups().isEmpty()) {
+            return false;
         }
         problems.clear();
         problems.addAll(source.read().problems());
@@ -95,8 +118,16 @@ final class QueueCopy {
         listed = groups.list();
         // Before the check for promotions, so that no work after one is taken for a difference.
         stored = readTarget(source);
+        return true;
+    }
+
+    Round copy(Snapshot source) throws IOException {
+        if (!begin(source)) {
+            return source.read();
+        }
         var ends = new CopiedEnds(clusters, copies.views(), source.read().copiedUpToMs());
-        QueuePlan plan = plan(source, ends);
+        Predicate<String> isCurrent = topic -> ends.topicId(topic) != null;
+        QueuePlan plan = plan(source, isCurrent);
         for (var some :
                 plan.settings.stream().gather(Gatherers.windowFixed(SETTINGS_AT_ONCE)).toList()) {
             administration.importOnce(some);
@@ -104,17 +135,27 @@ final class QueueCopy {
         written.keySet().retainAll(source.queues().keySet());
         Set<String> failed = new HashSet<>();
         source.queues()
-                .forEach((queue, positions) -> {
+                .keySet()
+                .forEach(queue -> {
                     if (!plan.foreign.contains(queue.group())
-                            && !attempt(queue, "copied", () -> copy(queue, positions, ends))) {
+                            && !attempt(queue, "copied", () -> copy(queue, source, ends))) {
                         failed.add(queue.group());
                     }
                 });
         administration.importOnce(plan.webhooks(failed));
-        // Kafka's API also omits the groups that the user may not describe.
-        if (source.image() != null && !source.queues().keySet().equals(compared)) {
-            compared =
-                    removeDeleted(source, ends, plan) ? Set.copyOf(source.queues().keySet()) : null;
+        for (Queue queue : deletedIn(source, isCurrent)) {
+            attempt("deletion of " + queue, "copied", () -> delete(queue, source));
+        }
+        for (String name : markedGroups()) {
+            if (source.image() != null
+                    && options.selectsGroup(name)
+                    && !source.settings().containsKey(name)
+                    && !Webhook.Id.isGroup(name)) {
+                attempt(
+                        "deletion of queue " + name,
+                        "copied",
+                        () -> deleteIfUnused(name, source, plan));
+            }
         }
         return new Round(ends.copiedUpToMs(), List.copyOf(problems), List.copyOf(delays));
     }
@@ -134,20 +175,40 @@ final class QueueCopy {
         return found;
     }
 
-    private QueuePlan plan(Snapshot source, CopiedEnds ends) throws IOException {
-        MetadataImage target = clusters.router().image();
+    /**
+     * @param isCurrent whether positions may be written in the topic
+     */
+    private QueuePlan plan(Snapshot source, Predicate<String> isCurrent) throws IOException {
+        Ownership ownership = Ownership.read(clusters, log);
+        MetadataImage target = ownership.target();
         MetadataImage image = source.image();
+        Predicate<Webhook.Id> isIncluded =
+                id -> options.selects(id.topic()) && options.selectsGroup(id.group());
+        Predicate<Webhook.Id> isRetired =
+                id -> image != null && ownership.isRetired(id.topic(), image);
+        Predicate<Webhook.Id> isFollowed = isIncluded.and(id -> ownership.isWithSource(id.topic()));
+        // A webhook of any other topic would start at once, or without its progress.
         Predicate<Webhook.Id> isSelected =
-                id -> options.selectsGroup(id.group()) && ends.topicId(id.topic()) != null;
+                isFollowed.and(
+                        isRetired.or(id ->
+                                source.topics().contains(id.topic())
+                                        && isCurrent.test(id.topic())));
         // A topic may have been promoted since the snapshot.
         Set<String> current = new HashSet<>();
         source.queues().keySet().stream()
-                .filter(queue -> ends.topicId(queue.topic()) != null)
+                .filter(queue -> isCurrent.test(queue.topic()))
                 .forEach(queue -> current.add(queue.group()));
         Map<Webhook.Id, Webhook> webhooks = image == null ? Map.of() : image.access().webhooks();
-        webhooks.keySet().stream().filter(isSelected).forEach(id -> current.add(id.group()));
+
         Map<String, Map<String, String>> settings = new TreeMap<>(source.settings());
         settings.keySet().retainAll(current);
+        webhooks.keySet().stream()
+                .filter(isSelected)
+                .forEach(id ->
+                        settings.put(
+                                id.group(),
+                                Objects.requireNonNull(image)
+                                        .configs(ConfigResource.group(id.group()))));
         var plan = new QueuePlan(target, clusters.source().layout().clusterId(), settings);
         boolean copiesWebhooks = image != null && options.withUsers();
         if (copiesWebhooks) {
@@ -163,10 +224,7 @@ final class QueueCopy {
         }
         plan.planRemovals(
                 image == null ? null : webhooks,
-                id ->
-                        options.selectsGroup(id.group())
-                                && source.topics().contains(id.topic())
-                                && MirrorConfigs.isMirrored(target, id.topic()),
+                isFollowed,
                 id -> copiesWebhooks && isSelected.test(id));
         stored.keySet().stream()
                 .map(QueueKey::group)
@@ -174,6 +232,11 @@ final class QueueCopy {
                 .distinct()
                 .sorted()
                 .forEach(plan::planRelease);
+        plan.differing(webhooks, copiesWebhooks).stream()
+                .filter(isIncluded.and(isRetired).and(isFollowed.negate()))
+                .forEach(id ->
+                        problems.add(
+                                ownership.difference(id.toString(), "--exclude " + id.topic())));
         plan.notes.forEach(clusters.notes()::add);
         problems.addAll(plan.problems);
         return plan;
@@ -204,8 +267,8 @@ final class QueueCopy {
         return false;
     }
 
-    private void copy(Queue queue, Map<Integer, Position> positions, CopiedEnds ends)
-            throws IOException {
+    private void copy(Queue queue, Snapshot source, CopiedEnds ends) throws IOException {
+        Map<Integer, Position> positions = Objects.requireNonNull(source.queues().get(queue));
         Map<Integer, Long> limits = new TreeMap<>();
         positions.forEach((partition, position) -> {
             Long end =
@@ -223,7 +286,7 @@ final class QueueCopy {
         }
         // After a failure, nothing is known about the target's state.
         Written before = written.remove(queue);
-        requireNoMembers(listed.get(queue.group()));
+        requireReplaceable(queue, source);
         boolean isKnown =
                 !removeUnstarted(queue, topic, positions, ends)
                         && before != null
@@ -318,41 +381,73 @@ final class QueueCopy {
         return true;
     }
 
-    /** Deletes the copies of queues that the source has deleted. Returns whether all are gone. */
-    private boolean removeDeleted(Snapshot source, CopiedEnds ends, QueuePlan plan) {
-        boolean areGone = true;
-        for (String name : markedGroups()) {
-            if (options.selectsGroup(name)
-                    && listed.get(name) instanceof Group group
-                    && group.isShareGroup()) {
-                areGone &=
-                        attempt(
-                                "deletion of queue " + name,
-                                "copied",
-                                () -> removeDeleted(name, group, source, ends, plan));
-            }
+    /** Stored states can be replaced while members wait for the promotion. Start offsets cannot. */
+    private void requireReplaceable(Queue queue, Snapshot source) {
+        Group group = listed.get(queue.group());
+        if (group != null
+                && !group.isShareGroup()
+                && !new Marks(log, clusters).has(PositionCopy.markOf(queue.group()))) {
+            throw new CopyException(
+                    "The target has a consumer group of that name. Delete that group.");
         }
-        return areGone;
+        if (source.image() == null) {
+            requireNoMembers(group);
+        }
     }
 
-    private void removeDeleted(
-            String name, Group group, Snapshot source, CopiedEnds ends, QueuePlan plan)
-            throws IOException {
-        Set<String> topics = new TreeSet<>();
-        shareGroups.startOffsets(group.coordinator(), name, _ -> true).stream()
-                .map(Commit::topic)
-                .forEach(topics::add);
-        int left = topics.size();
-        for (String topic : topics) {
-            if (source.topics().contains(topic)
-                    && ends.topicId(topic) != null
-                    && !source.queues().containsKey(new Queue(name, topic))) {
-                requireNoMembers(group);
-                shareGroups.delete(group.coordinator(), name, topic);
-                if (--left == 0 && !source.settings().containsKey(name)) {
-                    administration.importOnce(plan.changes(name, Map.of()));
-                }
+    /** The copies whose original is gone. */
+    private Set<Queue> deletedIn(Snapshot source, Predicate<String> isCurrent) {
+        Set<Queue> deleted = new TreeSet<>();
+        if (!source.read().problems().isEmpty() || !source.read().delays().isEmpty()) {
+            return deleted;
+        }
+        Set<String> marked = Set.copyOf(markedGroups());
+        for (QueueKey key : stored.keySet()) {
+            if (marked.contains(key.group())
+                    && options.selectsGroup(key.group())
+                    && clusters.router().image().topic(key.topicId()) instanceof TopicImage topic) {
+                deleted.add(new Queue(key.group(), topic.name()));
             }
+        }
+        deleted.removeIf(
+                queue -> source.queues().containsKey(queue) || !isCurrent.test(queue.topic()));
+        return deleted;
+    }
+
+    private void requireDeletable(Queue queue, Snapshot source) {
+        if (source.image() == null) {
+            throw new CopyException(
+                    "The source may only have stopped showing it to this user. Grant the permission, or delete it in the target.");
+        }
+        requireNoMembers(listed.get(queue.group()));
+    }
+
+    private void delete(Queue queue, Snapshot source) throws IOException {
+        requireDeletable(queue, source);
+        // Another process may have copied it from a later snapshot.
+        if (!sourceQueues.read(Set.of(queue.topic()), false).queues().containsKey(queue)) {
+            NodeAddress coordinator = groups.coordinatorOf(queue.group());
+            // A mirror can have been killed between storing the state and registering it.
+            shareGroups.reset(coordinator, queue.group(), queue.topic(), Map.of());
+            shareGroups.delete(coordinator, queue.group(), queue.topic());
+        }
+    }
+
+    /** Frees the name of a copy that has no progress left in any topic. */
+    private void deleteIfUnused(String name, Snapshot source, QueuePlan plan) throws IOException {
+        if (listed.get(name) instanceof Group group
+                && group.isShareGroup()
+                && !group.hasMembers()
+                && shareGroups.startOffsets(group.coordinator(), name, _ -> true).isEmpty()
+                && !(new Groups(clusters.source()).list().get(name) instanceof Group original
+                        && original.isShareGroup())
+                && groups.delete(group.coordinator(), name).orThrow()) {
+            Map<String, String> settings =
+                    new TreeMap<>(
+                            Objects.requireNonNull(source.image())
+                                    .configs(ConfigResource.group(name)));
+            settings.remove(MirrorConfigs.SOURCE);
+            administration.importOnce(plan.changes(name, settings));
         }
     }
 }

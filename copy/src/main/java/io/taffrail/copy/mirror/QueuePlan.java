@@ -144,6 +144,18 @@ final class QueuePlan {
         }
     }
 
+    /** The copies that differ from their original, and optionally the originals without a copy. */
+    Set<Webhook.Id> differing(Map<Webhook.Id, Webhook> source, boolean withMissing) {
+        Map<Webhook.Id, Webhook> own = target.access().webhooks();
+        Set<Webhook.Id> ids = new TreeSet<>(own.keySet());
+        if (withMissing) {
+            ids.addAll(source.keySet());
+        }
+        ids.removeIf(
+                id -> foreign.contains(id.group()) || Objects.equals(own.get(id), source.get(id)));
+        return ids;
+    }
+
     /** Leaves a queue that is no longer copied to the target's workers. A webhook keeps waiting. */
     void planRelease(String group) {
         if (isCopy(group)

@@ -55,7 +55,9 @@ final class SourceEndpoints implements AutoCloseable {
                 "pause the inbound endpoints",
                 endpoint -> topics.contains(endpoint.id().topic()),
                 true);
-        clusters.run().sleep(SETTLE_MS);
+        if (!paused.isEmpty()) {
+            clusters.run().sleep(SETTLE_MS);
+        }
     }
 
     private void change(String action, Predicate<InboundEndpoint> isSelected, boolean isPaused) {

@@ -136,6 +136,13 @@ final class SourceQueues {
         return snapshot;
     }
 
+    /** With the members, for a caller that retries. */
+    Snapshot readWhole(Set<String> topics) throws IOException {
+        Snapshot snapshot = read(topics, true);
+        snapshot.read().orThrow();
+        return snapshot;
+    }
+
     private void readStates(MetadataImage image, Set<String> names, Snapshot snapshot) {
         Map<UUID, TopicImage> topics =
                 image.topics().stream()

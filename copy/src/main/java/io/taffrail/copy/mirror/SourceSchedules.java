@@ -4,6 +4,8 @@ import io.taffrail.copy.kafka.Administration;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.PublicCluster.Setting;
 import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.kafka.TopicChanges;
+import io.taffrail.copy.kafka.TopicChanges.Change;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -24,6 +26,7 @@ final class SourceSchedules implements AutoCloseable {
     private static final long SETTLE_MS = 2_000;
 
     private final Clusters clusters;
+    private final List<String> running = new ArrayList<>();
     private final List<String> paused = new ArrayList<>();
     private final List<String> pausedEarlier = new ArrayList<>();
 
@@ -31,8 +34,8 @@ final class SourceSchedules implements AutoCloseable {
         this.clusters = clusters;
     }
 
-    /** Returns a sentence for each schedule that it could not pause. */
-    List<String> pause(List<MirroredTopic> topics) {
+    /** Finds the topics' schedules. Returns a sentence for each that it could not pause. */
+    List<String> check(List<MirroredTopic> topics) {
         Layout source = clusters.source().layout();
         List<String> schedules =
                 topics.stream()
@@ -40,10 +43,6 @@ final class SourceSchedules implements AutoCloseable {
                                 ScheduleTopics.is(topic.image()) && topic.in(source) != null)
                         .map(MirroredTopic::name)
                         .toList();
-        if (schedules.isEmpty()) {
-            return List.of();
-        }
-        List<String> problems = new ArrayList<>();
         var settings =
                 clusters.source()
                         .retry(
@@ -51,31 +50,49 @@ final class SourceSchedules implements AutoCloseable {
                                 () -> clusters.source().settings(schedules));
         for (String schedule : schedules) {
             var described = settings.get(schedule);
-            if (described != null
-                    && !described.hasFailed()
-                    && described.value().get(ScheduleConfigs.PAUSED) instanceof Setting setting
-                    && Boolean.parseBoolean(setting.value())) {
-                pausedEarlier.add(schedule);
-                continue;
-            }
-            // A request that fails can still have taken effect.
-            paused.add(schedule);
-            try {
-                set(clusters.primary().router(), schedule, true);
-            } catch (CopyException e) {
-                problems.add(
-                        "Both clusters would deliver the pending records of topic %s. Set %s=true on %s in the source: %s"
-                                .formatted(
-                                        ScheduleTopics.targetOf(schedule),
-                                        ScheduleConfigs.PAUSED,
-                                        schedule,
-                                        e.getMessage()));
-            }
+            boolean isPaused =
+                    described != null
+                            && !described.hasFailed()
+                            && described.value().get(ScheduleConfigs.PAUSED)
+                                    instanceof Setting setting
+                            && Boolean.parseBoolean(setting.value());
+            (isPaused ? pausedEarlier : running).add(schedule);
         }
+        return pause(true);
+    }
+
+    /** Returns a sentence for each schedule that it could not pause. */
+    List<String> pause() {
+        // A request that fails can still have taken effect.
+        paused.addAll(running);
+        List<String> problems = pause(false);
         if (!paused.isEmpty()) {
             clusters.run().sleep(SETTLE_MS);
         }
         return problems;
+    }
+
+    private List<String> pause(boolean isDryRun) {
+        Router source = clusters.primary().router();
+        List<Change> changes =
+                running.stream()
+                        .map(name ->
+                                new Change(name, Map.of(ScheduleConfigs.PAUSED, "true"), Set.of()))
+                        .toList();
+        return source
+                .retry(
+                        "pause the schedules",
+                        () -> new TopicChanges(source).configure(changes, isDryRun))
+                .entrySet()
+                .stream()
+                .map(each ->
+                        "Both clusters would deliver the pending records of topic %s. Set %s=true on %s in the source: %s"
+                                .formatted(
+                                        ScheduleTopics.targetOf(each.getKey()),
+                                        ScheduleConfigs.PAUSED,
+                                        each.getKey(),
+                                        each.getValue()))
+                .toList();
     }
 
     private static void set(Router cluster, String schedule, boolean isPaused) {
@@ -102,6 +119,7 @@ final class SourceSchedules implements AutoCloseable {
                                     .formatted(String.join(", ", paused)));
         }
         paused.clear();
+        pausedEarlier.clear();
     }
 
     @Override

@@ -49,8 +49,11 @@ final class StatusLog {
     private final Map<UUID, MirrorStatus> promoted = new HashMap<>();
     private final Map<UUID, MirrorReport> reports = new ConcurrentHashMap<>();
     private final Map<UUID, Long> marks = new ConcurrentHashMap<>();
+    private final Map<PartitionKey, Long> copiedEnds = new ConcurrentHashMap<>();
     private volatile Map<UUID, MirrorStatus> statuses = Map.of();
     private long position;
+
+    private record PartitionKey(UUID topicId, int number) {}
 
     StatusLog(Router router, Run run) {
         this.run = run;
@@ -108,11 +111,12 @@ final class StatusLog {
         int type = key.remaining() == TYPED_KEY_BYTES ? key.get() : -1;
         try {
             if (topicId != null && value != null) {
-                latest.merge(topicId, MirrorStatus.decode(value), StatusLog::withLastingFacts);
+                latest.merge(topicId, decode(topicId, value), StatusLog::withLastingFacts);
             } else if (mirrorId != null && value != null) {
                 reports.put(mirrorId, MirrorReport.decode(value));
             } else if (type == FINAL_STATUS && value != null) {
-                promoted.put(new FieldReader(key).uuid(), MirrorStatus.decode(value));
+                UUID id = new FieldReader(key).uuid();
+                promoted.put(id, decode(id, value));
             } else if (type == MARK) {
                 marks.compute(
                         new FieldReader(key).uuid(),
@@ -125,6 +129,23 @@ final class StatusLog {
             throw new CopyException(
                     "Cannot read %s: %s", MirrorStatus.TOPIC, String.valueOf(e.getMessage()));
         }
+    }
+
+    private MirrorStatus decode(UUID topicId, ByteBuffer value) {
+        MirrorStatus status = MirrorStatus.decode(value);
+        for (int i = 0; i < status.partitions().size(); i++) {
+            copiedEnds.merge(
+                    new PartitionKey(topicId, i),
+                    status.partitions().get(i).copiedEndOffset(),
+                    Math::max);
+        }
+        return status;
+    }
+
+    /** The furthest that any process has reported, as of the last read; 0 if none has. */
+    long copiedEnd(MirroredTopic topic, int partition) {
+        return Math.max(
+                0, copiedEnds.getOrDefault(new PartitionKey(topic.image().id(), partition), 0L));
     }
 
     /** A second mirror can write its status before it has read that of the first. */

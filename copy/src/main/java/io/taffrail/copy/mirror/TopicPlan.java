@@ -23,6 +23,7 @@ import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,6 +78,17 @@ final class TopicPlan {
     /** The selected topics that cannot be copied, with the reasons. */
     final Map<String, String> omitted = new TreeMap<>();
 
+    /** Likewise, those whose settings and whose new partitions cannot be copied. */
+    final Map<String, String> stale = new TreeMap<>();
+
+    final Map<String, String> stunted = new TreeMap<>();
+
+    /** The promoted topics whose name the source still uses. */
+    final List<MirroredTopic> promoted = new ArrayList<>();
+
+    /** Sentences about what could not be compared. */
+    final List<String> delays = new ArrayList<>();
+
     final List<String> notes = new ArrayList<>();
 
     /** The topics that have a setting which is not copied, by the reason. */
@@ -108,6 +120,22 @@ final class TopicPlan {
                                         why)));
     }
 
+    /** The topic of each sentence. */
+    Map<String, String> problems() {
+        Map<String, String> problems = new LinkedHashMap<>();
+        omitted.forEach((topic, why) ->
+                problems.put("Topic %s is not copied: %s".formatted(topic, why), topic));
+        stunted.forEach((topic, why) ->
+                problems.put(
+                        "The new partitions of topic %s are not copied: %s".formatted(topic, why),
+                        topic));
+        stale.forEach((topic, why) ->
+                problems.put(
+                        "The settings of topic %s are not copied: %s".formatted(topic, why),
+                        topic));
+        return problems;
+    }
+
     /** These describe the cluster that has them. */
     static boolean isInternal(PublicCluster.Topic topic) {
         String name = topic.name();
@@ -133,7 +161,9 @@ final class TopicPlan {
                     name,
                     "the target has another topic of that name. Delete it, or leave it out with --exclude "
                             + name);
-        } else if (!mirrored.isPromoted() && mirrored.in(source) != null) {
+        } else if (mirrored.isPromoted()) {
+            promoted.add(mirrored);
+        } else if (mirrored.in(source) != null) {
             update(topic, mirrored);
         }
     }
@@ -153,7 +183,12 @@ final class TopicPlan {
                         && copy.isFrom(source)
                         && copy.in(source) != null)) {
             create(schedule);
-        } else if (copy == null || !copy.isPromoted()) {
+        } else if (copy != null && copy.isPromoted()) {
+            omitted.put(
+                    schedule.name(),
+                    "its topic is already promoted. Leave it out with --exclude "
+                            + schedule.name());
+        } else {
             omitted.put(
                     schedule.name(),
                     "topic %s of the target is not the copy of its topic".formatted(topic.name()));
@@ -190,6 +225,9 @@ final class TopicPlan {
         }
         Outcome<Map<String, Setting>> described = settings.get(name);
         if (described != null && described.hasFailed()) {
+            if (!described.isRetriable()) {
+                stale.put(name, described.reason());
+            }
             notes.add(
                     "The settings of topic %s are not copied: %s"
                             .formatted(name, described.reason()));

@@ -2,7 +2,6 @@ package io.taffrail.copy.mirror;
 
 import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.PartitionRef;
-import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,13 +46,6 @@ public record TopicStatus(
         return Overview.read(target, options, run).topics();
     }
 
-    static List<TopicStatus> readOf(Router router, List<MirroredTopic> topics, Run run) {
-        Map<UUID, MirrorStatus> reported = new StatusLog(router, run).read();
-        return topics.stream()
-                .map(topic -> of(topic, reported.get(topic.image().id()), Map.of(), run.nowMs()))
-                .toList();
-    }
-
     /**
      * @param ends the log end offsets in the target, if they are newer than the status
      */
@@ -63,26 +54,18 @@ public record TopicStatus(
             @Nullable MirrorStatus reported,
             Map<PartitionRef, Long> ends,
             long nowMs) {
-        List<MirrorStatus.Partition> all = new ArrayList<>();
+        MirrorStatus status = withEnds(topic, reported, ends);
         List<Partition> partitions = new ArrayList<>();
         Set<String> problems = new LinkedHashSet<>();
         for (PartitionRef partition : PartitionRef.allOf(topic.image())) {
-            MirrorStatus.Partition last = PartitionCopies.statusOf(partition, reported);
-            long endOffset = ends.getOrDefault(partition, last.copiedEndOffset());
+            MirrorStatus.Partition last = PartitionCopies.statusOf(partition, status);
             Problem problem = last.problem();
-            all.add(
-                    new MirrorStatus.Partition(
-                            last.sourceEndOffset(),
-                            endOffset,
-                            last.copiedUpToMs(),
-                            last.lastEpoch(),
-                            last.lastCrc(),
-                            problem));
+
             partitions.add(
                     new Partition(
                             partition.number(),
                             known(last.sourceEndOffset()),
-                            known(endOffset),
+                            known(last.copiedEndOffset()),
                             known(last.copiedUpToMs()),
                             problem == null
                                     ? null
@@ -91,9 +74,7 @@ public record TopicStatus(
                 problems.add(describe(partition, problem));
             }
         }
-        var status =
-                new MirrorStatus(
-                        reported == null ? MirrorStatus.UNKNOWN : reported.reportedMs(), all);
+
         boolean isPromoted = topic.isPromoted();
         return new TopicStatus(
                 topic.name(),
@@ -107,12 +88,30 @@ public record TopicStatus(
                 isPromoted ? null : known(status.lagRecords().orElse(-1)),
                 isPromoted ? null : known(status.lagMs(nowMs).orElse(-1)),
                 known(
-                        all.stream()
+                        status.partitions().stream()
                                 .mapToLong(MirrorStatus.Partition::copiedUpToMs)
                                 .min()
                                 .orElse(-1)),
                 partitions,
                 isPromoted ? List.of() : List.copyOf(problems));
+    }
+
+    static MirrorStatus withEnds(
+            MirroredTopic topic, @Nullable MirrorStatus reported, Map<PartitionRef, Long> ends) {
+        List<MirrorStatus.Partition> all = new ArrayList<>();
+        for (PartitionRef partition : PartitionRef.allOf(topic.image())) {
+            MirrorStatus.Partition last = PartitionCopies.statusOf(partition, reported);
+            all.add(
+                    new MirrorStatus.Partition(
+                            last.sourceEndOffset(),
+                            ends.getOrDefault(partition, last.copiedEndOffset()),
+                            last.copiedUpToMs(),
+                            last.lastEpoch(),
+                            last.lastCrc(),
+                            last.problem()));
+        }
+        return new MirrorStatus(
+                reported == null ? MirrorStatus.UNKNOWN : reported.reportedMs(), all);
     }
 
     private static @Nullable Long known(long value) {

@@ -90,6 +90,25 @@ final class UserPlan {
                 .toList();
     }
 
+    /** The users whose passwords, groups or keys the events change. */
+    Set<String> changedUsers() {
+        Set<String> users = new TreeSet<>();
+        for (MetadataEvent event : events) {
+            switch (event) {
+                case CredentialChanged changed -> users.add(changed.user());
+                case AccountChanged(String user, Account account)
+                        when !account.groups().equals(target.account(user).groups()) ->
+                        users.add(user);
+                case ApiKeyChanged(String id, ApiKey key) ->
+                        users.add(
+                                Objects.requireNonNull(key == null ? target.apiKeys().get(id) : key)
+                                        .user());
+                default -> {}
+            }
+        }
+        return users;
+    }
+
     private static Set<String> union(Collection<String> some, Collection<String> others) {
         Set<String> all = new TreeSet<>(some);
         all.addAll(others);

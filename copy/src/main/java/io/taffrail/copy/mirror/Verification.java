@@ -6,6 +6,7 @@ import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.kafka.TopicChanges.NewTopic;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
@@ -53,11 +54,7 @@ public final class Verification {
     public List<Result> verify() {
         Router.Metadata target = clusters.connect();
         Layout source = clusters.source().layout();
-        List<MirroredTopic> topics =
-                MirroredTopic.allIn(target).stream()
-                        .filter(topic -> topic.isFrom(source) && options.selects(topic.name()))
-                        .toList();
-        Promotion.requireAny(topics, options, "from cluster " + source.clusterId());
+        List<MirroredTopic> topics = PromotionPlan.select(target, options, source);
         clusters.target().awaitLayout();
         List<Pair> pairs = new ArrayList<>();
         for (MirroredTopic topic : topics) {
@@ -80,7 +77,11 @@ public final class Verification {
                                 0,
                                 0,
                                 knownProblems(topic, source, reported.get(topic.image().id())))));
-        for (String name : Promotion.unmirrored(source, options, topics)) {
+        TopicPlan plan = TopicCopy.check(clusters, options);
+        plan.problems()
+                .forEach((problem, topic) ->
+                        add(results, new Result(topic, 0, 0, List.of(problem))));
+        for (String name : plan.created.stream().map(NewTopic::name).toList()) {
             String problem =
                     name
                             + ": The topic is not mirrored. Mirror it, or leave it out with --exclude.";
@@ -93,11 +94,14 @@ public final class Verification {
     /** The records of a gap are gone from both clusters, so only the status shows it. */
     private List<String> knownProblems(
             MirroredTopic topic, Layout source, @Nullable MirrorStatus reported) {
+        if (topic.isPromoted()) {
+            return List.of();
+        }
         Set<String> problems = new LinkedHashSet<>();
         for (PartitionRef partition : PartitionRef.allOf(topic.image())) {
             Problem stored = PartitionCopies.statusOf(partition, reported).problem();
             // The other kind is about the mirror's process, and not about these records.
-            if (stored != null && stored.kind() != Problem.Kind.OTHER && !topic.isPromoted()) {
+            if (stored != null && stored.kind() != Problem.Kind.OTHER) {
                 problems.add(TopicStatus.describe(partition, stored));
             }
         }
@@ -171,10 +175,7 @@ public final class Verification {
             Pair pair, Range original, Range copy, @Nullable MirrorStatus reported) {
         if (pair.topic().isPromoted()) {
             // It has its own producers and retention.
-            return original.end() > copy.end()
-                    ? "The topic is promoted, but offsets %d to %d are only in the source. Stop its producers there, and copy these records."
-                            .formatted(copy.end(), original.end() - 1)
-                    : null;
+            return null;
         }
         if (copy.end() > original.end()) {
             return "The target has %d offsets more than the source."

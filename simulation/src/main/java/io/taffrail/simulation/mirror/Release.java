@@ -10,6 +10,8 @@ import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeAclsRequestData;
+import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -56,6 +58,8 @@ enum Release {
                 boolean isForBroker =
                         request instanceof MetadataRequestData
                                 || request instanceof DescribeConfigsRequestData
+                                || request instanceof DescribeAclsRequestData
+                                || request instanceof DescribeClientQuotasRequestData
                                 || request instanceof FindCoordinatorRequestData;
                 return reduced(
                         sockets.send(

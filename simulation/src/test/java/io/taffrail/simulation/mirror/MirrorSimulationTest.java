@@ -60,10 +60,10 @@ class MirrorSimulationTest {
         "a divergence goes unnoticed, copy.mirror.CopyStep, differs, NOTHING",
         "a missed tombstone goes unnoticed, copy.mirror.PartitionCopy, onCompactionSeen, NOTHING",
         "deleted records stay, copy.mirror.PositionCopy, moveStarts, NOTHING",
-        "a promotion leaves out the queues, copy.mirror.Promotion, copyQueues, NOTHING",
+        "a promotion leaves out the queues, copy.mirror.FinalCopy, copyQueues, NOTHING",
         "a key is ahead of its record, copy.mirror.Copier, hasReached, TRUE",
         "a promotion ignores writers, copy.mirror.Promotion, requireIdle, NOTHING",
-        "a promotion does not wait for the records, copy.mirror.Promotion, awaitCopy, NOTHING",
+        "a promotion does not wait for the records, copy.mirror.FinalCopy, isComplete, TRUE",
     })
     @Tag("swarm")
     @Tag("planted-bugs")

@@ -16,6 +16,7 @@ import io.taffrail.copy.mirror.MirrorOptions;
 import io.taffrail.copy.mirror.Overview;
 import io.taffrail.copy.mirror.Promotion;
 import io.taffrail.copy.mirror.TopicStatus;
+import io.taffrail.copy.mirror.Verification;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
@@ -51,6 +52,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a promotion copies, rejects and leaves behind, in two simulated clusters without faults. */
@@ -95,11 +97,11 @@ class PromotionTest {
                 promotion(only(SCRATCH)).finishAndForce(0, 2, false);
                 keyed.write();
                 whileMirroring(ALL, () -> await(() -> traffic.copiedKeys().contains(3L)));
+                requireRejection(ALL, "it was promoted after its copy had stopped");
             }
             keyed.write();
 
-            assertThat(promotion(isLeftOut ? without(SCRATCH) : ALL).promote(0, 2, false))
-                    .hasSize(2);
+            assertThat(promotion(without(SCRATCH)).promote(0, 2, false)).hasSize(2);
             keyed.requireAllIn(traffic.copiedKeys());
             assertThat(keysApplyTo(KeyedWrites.TOPIC)).isTrue();
         });
@@ -294,6 +296,78 @@ class PromotionTest {
     }
 
     @Test
+    void aDryRunChecksEverythingWhileTheSourceIsWritten() {
+        afterTheFirstCopy(() -> {
+            var isWriting = new AtomicBoolean(true);
+            source.start(() -> {
+                while (isWriting.get()) {
+                    append(SCRATCH);
+                    source.sleeper.sleep(100);
+                }
+            });
+            assertThat(promotion(ALL).promote(1_000, 2, true)).hasSize(3);
+            awaitNote("The source is still in use. These topics are being written: scratch.");
+            assertThat(end(target, SCRATCH)).isOne();
+            assertThatThrownBy(() -> promotion(ALL).finishAndForce(1_000, 2, false))
+                    .hasMessageContaining("still in use");
+
+            create("late");
+            delete(source, KeyedWrites.TOPIC);
+            assertThatThrownBy(() -> promotion(ALL).promote(1_000, 2, true))
+                    .hasMessageContainingAll(
+                            "not mirrored: late.", "keyed: The source has deleted the topic");
+            isWriting.set(false);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void aMigrationTopicByTopicIsHealthyUntilARecordIsLeftBehind(Release release) {
+        afterTheFirstCopy(
+                release,
+                () ->
+                        whileMirroring(
+                                release.of(source),
+                                ALL,
+                                () -> {
+                                    for (String topic :
+                                            List.of(SCRATCH, KeyedWrites.TOPIC, SCHEMAS)) {
+                                        promotion(release.of(source), only(topic))
+                                                .promote(0, 2, false);
+                                        logs(target)
+                                                .append(partition(target, SCRATCH), batch("moved"));
+                                        source.sleeper.sleep(6_000);
+                                        assertThat(
+                                                        Overview.read(
+                                                                        target.connect(),
+                                                                        ALL,
+                                                                        newRun())
+                                                                .needsAttention())
+                                                .isFalse();
+                                    }
+                                    append(SCRATCH);
+                                    await(() ->
+                                            Overview.read(target.connect(), ALL, newRun())
+                                                    .needsAttention());
+                                    assertThat(recordProblems())
+                                            .singleElement()
+                                            .asString()
+                                            .contains(
+                                                    "scratch-0 has changed in the source since the copy ended at offset 1");
+                                    assertThat(
+                                                    new Verification(
+                                                                    release.of(source),
+                                                                    watchedTarget(),
+                                                                    ALL,
+                                                                    newRun(),
+                                                                    notes::add)
+                                                            .verify())
+                                            .flatExtracting(Verification.Result::problems)
+                                            .containsAll(recordProblems());
+                                }));
+    }
+
+    @Test
     void aTopicThatIsNotMirroredMustBeLeftOut() {
         afterTheFirstCopy(() -> {
             create("late");
@@ -354,7 +428,7 @@ class PromotionTest {
             assertThat(target.image().topic(SCRATCH)).isNull();
             assertThat(recordProblems()).singleElement().asString().startsWith(note);
             whileMirroring(without(SCRATCH), () -> await(() -> recordProblems().isEmpty()));
-            requireRejection(ALL, "These topics of the source are not mirrored: scratch");
+            requireRejection(ALL, note);
             assertThat(promotion(without(SCRATCH)).promote(0, 2, true)).hasSize(2);
 
             whileMirroring(only(SCRATCH), () -> await(() -> isMirrored(SCRATCH)));
@@ -363,13 +437,24 @@ class PromotionTest {
 
     /** Runs the test in virtual time, once each topic has one copied record and no mirror runs. */
     private void afterTheFirstCopy(Runnable test) {
+        afterTheFirstCopy(Release.TAFFRAIL, test);
+    }
+
+    private void afterTheFirstCopy(Release release, Runnable test) {
         try (source) {
             source.start(() -> {
                 keyed.createTopics();
                 create(SCRATCH);
                 create(SCHEMAS);
                 keyed.write();
-                whileMirroring(ALL, () -> await(() -> !traffic.copiedKeys().isEmpty()));
+                whileMirroring(
+                        release.of(source),
+                        ALL,
+                        () ->
+                                await(() ->
+                                        release == Release.TAFFRAIL
+                                                ? !traffic.copiedKeys().isEmpty()
+                                                : isMirrored(SCRATCH)));
                 test.run();
             });
             source.join();

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -36,11 +37,16 @@ final class SecuredCluster implements AutoCloseable {
     private final AtomicInteger turn = new AtomicInteger();
 
     SecuredCluster(Path directory, int size) throws Exception {
+        this(directory, size, Map.of());
+    }
+
+    SecuredCluster(Path directory, int size, Map<String, String> environment) throws Exception {
         Files.createDirectories(directory);
         for (int number = 1; number <= size; number++) {
             var node = new GrowingNode(directory, number, true);
             node.environment.put("TAFFRAIL_GATEWAY_WEBHOOKTARGETS", "http://127.0.0.1:*");
             node.environment.put("TAFFRAIL_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+            node.environment.putAll(environment);
             nodes.add(node);
         }
         GrowingNode first = nodes.getFirst();
@@ -102,9 +108,15 @@ final class SecuredCluster implements AutoCloseable {
         return JsonMapper.shared().readTree(run(line + " --format json"));
     }
 
-    Properties kafka(String user, String password) {
+    /** As the administrator. */
+    Properties kafka() {
         var all = (Properties) settings.clone();
         all.put("bootstrap.servers", brokers());
+        return all;
+    }
+
+    Properties kafka(String user, String password) {
+        Properties all = kafka();
         all.put(
                 "sasl.jaas.config",
                 all.getProperty("sasl.jaas.config")

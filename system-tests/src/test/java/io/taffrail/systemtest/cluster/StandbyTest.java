@@ -79,11 +79,12 @@ class StandbyTest {
         return cluster.json("api-key create --user shop");
     }
 
-    private static String from(SecuredCluster source) {
+    static String from(SecuredCluster source) {
         return "--source=%s --source-config=%s".formatted(source.brokers(), source.adminConfig);
     }
 
-    private MirrorProcess mirror(SecuredCluster source, SecuredCluster target) throws IOException {
+    static MirrorProcess mirror(Path directory, SecuredCluster source, SecuredCluster target)
+            throws IOException {
         return new MirrorProcess(
                 directory,
                 "%s --command-config=%s -b %s"
@@ -91,7 +92,7 @@ class StandbyTest {
                         .split(" "));
     }
 
-    private static void awaitCurrent(SecuredCluster standby) {
+    static void awaitCurrent(SecuredCluster standby) {
         soon().untilAsserted(() -> {
             Program status = standby.attempt("mirror status");
             assertThat(status.exitCode()).as(status.output()).isZero();
@@ -117,7 +118,7 @@ class StandbyTest {
         primary.call("PUT", "/topics/mails/queues/obsolete", "");
         load.leavesJobs = true;
         load.start(primary);
-        try (var _ = mirror(primary, standby)) {
+        try (var _ = mirror(directory, primary, standby)) {
             load.awaitProgress(records);
             awaitCurrent(standby);
             assertThat(List.of(statusWith(standby, bearer), statusWith(standby, BASIC)))
@@ -128,7 +129,7 @@ class StandbyTest {
         primary.run("api-key revoke " + revoked.path("id").asString());
         primary.run("user delete former");
         primary.call("DELETE", "/topics/mails/queues/obsolete", "");
-        try (var _ = mirror(primary, standby)) {
+        try (var _ = mirror(directory, primary, standby)) {
             soon().until(() ->
                     statusWith(standby, bearer) == 401 && statusWith(standby, BASIC) == 401);
             soon().until(() ->
@@ -137,6 +138,8 @@ class StandbyTest {
             assertThat(standby.attempt("mirror promote " + from(primary)).output())
                     .contains("still in use");
 
+            assertThat(standby.run("mirror promote --dry-run " + from(primary)))
+                    .contains("still in use", "would promote");
             load.stop();
             load.password = "second-password";
             primary.call("PUT", USERS + "shop", "{'password':'second-password'}");
@@ -174,7 +177,7 @@ class StandbyTest {
             throws Exception {
         long completeMs;
         load.start(primary);
-        try (var _ = mirror(primary, standby)) {
+        try (var _ = mirror(directory, primary, standby)) {
             awaitCurrent(standby);
             load.awaitProgress(records);
             load.lose();
@@ -235,7 +238,7 @@ class StandbyTest {
         return counts.values().stream().filter(count -> count > 1).count();
     }
 
-    private static ConditionFactory soon() {
+    static ConditionFactory soon() {
         return await().pollInSameThread()
                 .pollInterval(Duration.ofSeconds(1))
                 .atMost(Duration.ofMinutes(2));

@@ -169,6 +169,8 @@ class DestructiveOperationsTest {
         covered.add("backup delete");
         // It needs two clusters. MirrorTest runs it.
         covered.add("mirror promote");
+        // It would stop the other rows. StandbyGuideTest runs it.
+        covered.add("cluster mode");
         // These need several nodes or an older cluster. GrowTest and JoinTest run them.
         covered.addAll(
                 Set.of(

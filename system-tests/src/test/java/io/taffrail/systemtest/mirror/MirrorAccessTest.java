@@ -120,14 +120,24 @@ class MirrorAccessTest {
                 source.admin.deleteTopics(List.of("first")).all().get();
                 source.admin.deleteAcls(List.of(ann.toFilter())).all().get();
                 target.admin.deleteAcls(List.of(eve.toFilter())).all().get();
+                Clients.succeeds(
+                        target.mirror(
+                                "promote", from, "--topics=second", "--idle=0s", "--dry-run"));
+
+                source.admin.deleteAcls(List.of(staff.toFilter())).all().get();
                 await().atMost(TIMEOUT)
-                        .until(() -> mirror.output().contains("are no longer copied"));
+                        .untilAsserted(() ->
+                                assertThat(target.mirror("status").output())
+                                        .contains(
+                                                "differ in these ACLs: ALLOW Group:staff READ on TOPIC * from *. Make"));
             }
+            assertThat(Clients.fails(target.mirror("promote", from, "--topics=second")))
+                    .contains("Group:staff");
+            target.admin.deleteAcls(List.of(staff.toFilter())).all().get();
             assertThat(target.mirror("promote", from, "--topics=second", "--idle=0s").output())
                     .contains("promoted 1 topic");
 
-            assertThat(acls(target)).containsExactlyInAnyOrder(ann, staff);
-            assertThat(target.mirror("status").output()).contains("ACLs and quotas are not copied");
+            assertThat(acls(target)).containsExactly(ann);
         }
     }
 

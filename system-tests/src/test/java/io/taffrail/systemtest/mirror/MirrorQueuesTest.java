@@ -1,7 +1,6 @@
 package io.taffrail.systemtest.mirror;
 
 import static io.taffrail.systemtest.mirror.Clients.TIMEOUT;
-import static io.taffrail.systemtest.mirror.Clients.fails;
 import static io.taffrail.systemtest.mirror.Clients.succeeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -111,15 +110,21 @@ class MirrorQueuesTest {
                             .filter(each -> each.getKey().name().equals("fetch-total"))
                             .anyMatch(each -> (double) each.getValue().metricValue() > 3);
                 });
-                awaitQueues("problem");
-                assertThat(fails(standby.mirror("status"))).contains("members in the target");
+                primary.admin
+                        .alterShareGroupOffsets(
+                                "workers", Map.of(new TopicPartition("jobs", 0), 3L))
+                        .all()
+                        .get();
+                soon().until(() ->
+                        member.poll(Duration.ofMillis(100)).isEmpty() && standbyStartOffset() == 3);
+                awaitQueues("current");
             }
             awaitQueues("current");
         }
         assertThat(receiveInStandby()).as("without a mirror").contains("is mirrored");
         succeeds(standby.mirror("promote", "--force"));
-        work(standbyNode, 5);
-        assertThat(call(standbyNode, "GET", QUEUE, "").path("accepted").asInt()).isEqualTo(7);
+        work(standbyNode, 4);
+        assertThat(standbyStartOffset()).isEqualTo(6);
     }
 
     @Test

@@ -7,51 +7,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
-import io.taffrail.copy.RestoredBatches;
 import io.taffrail.copy.kafka.Connections;
-import io.taffrail.copy.kafka.Logs;
-import io.taffrail.copy.kafka.PartitionRef;
-import io.taffrail.copy.kafka.Router;
-import io.taffrail.copy.kafka.SocketConnections;
-import io.taffrail.copy.mirror.Mirror;
-import io.taffrail.copy.mirror.MirrorOptions;
-import io.taffrail.copy.mirror.Promotion;
-import io.taffrail.copy.run.Limits;
-import io.taffrail.copy.run.Run;
 import io.taffrail.protocol.client.NodeAddress;
-import io.taffrail.standalone.Standalone;
-import io.taffrail.standalone.UpOptions;
-import io.taffrail.systemtest.Program;
-import io.taffrail.systemtest.TaffrailCommand;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -59,76 +27,16 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.streams.CloseOptions;
-import org.apache.kafka.streams.KafkaStreams;
-import org.apache.kafka.streams.StreamsBuilder;
-import org.apache.kafka.streams.kstream.Consumed;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Mirrors a stock Kafka, as a user who may only read it. Each test has its own topics. */
+/** The records of a migration, and what the source loses meanwhile. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
-class MirrorTest {
-
-    @TempDir static Path directory;
-
-    private static StockKafka kafka;
-    private static Standalone node;
-    private static Clients source;
-    private static Clients target;
-    private static String sourceConfig;
-
-    /** A mirror in this process. */
-    private static final class Running implements AutoCloseable {
-        final List<String> notes = new CopyOnWriteArrayList<>();
-        private final Mirror mirror;
-        private final CompletableFuture<Void> ended;
-
-        Running(Connections sourceSockets, String topics) {
-            var options = new MirrorOptions(List.of(topics), List.of("_schemas"), List.of(), false);
-            Connections targetSockets = connect(target);
-            mirror =
-                    new Mirror(
-                            sourceSockets,
-                            targetSockets,
-                            options,
-                            2,
-                            Run.inRealTime(Limits.of(1, 60_000, 0)),
-                            notes::add);
-            ended =
-                    CompletableFuture.runAsync(
-                            () -> {
-                                try (sourceSockets;
-                                        targetSockets) {
-                                    mirror.run();
-                                }
-                            },
-                            task -> new Thread(task).start());
-        }
-
-        @Override
-        public void close() {
-            mirror.stop();
-            ended.join();
-        }
-    }
-
-    private static Connections connect(Clients cluster) {
-        var settings = new Properties();
-        settings.put("bootstrap.servers", cluster.servers);
-        return new SocketConnections(settings);
-    }
+class MirrorTest extends KafkaMigration {
 
     private static Connections withoutGroups(Connections sockets) {
         return new Connections() {
@@ -153,65 +61,7 @@ class MirrorTest {
         };
     }
 
-    private static Standalone startNode(String name, boolean hasAcls) throws Exception {
-        Map<String, String> settings =
-                new HashMap<>(
-                        Map.of(
-                                "offsets.topic.num.partitions",
-                                "2",
-                                "group.initial.rebalance.delay.ms",
-                                "0"));
-        if (hasAcls) {
-            settings.put(
-                    "authorizer.class.name",
-                    "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-            settings.put("super.users", "User:ANONYMOUS");
-        }
-        return Standalone.start(
-                new UpOptions(directory.resolve(name), 0, 0, "127.0.0.1", settings));
-    }
-
-    @BeforeAll
-    static void start() throws Exception {
-        kafka = new StockKafka(directory.resolve("kafka"), 1, true);
-        node = startNode("target", true);
-        kafka.awaitNodes();
-        source = new Clients(kafka.bootstrapServers());
-        target = new Clients(node.bootstrapServers());
-        sourceConfig = "--source-config=" + kafka.userConfig();
-        source.admin
-                .createAcls(
-                        List.of(
-                                acl(ResourceType.TOPIC, "*", AclOperation.READ),
-                                acl(ResourceType.TOPIC, "*", AclOperation.DESCRIBE_CONFIGS),
-                                acl(ResourceType.GROUP, "*", AclOperation.DESCRIBE),
-                                acl(ResourceType.GROUP, "*", AclOperation.DESCRIBE_CONFIGS),
-                                acl(ResourceType.CLUSTER, "kafka-cluster", AclOperation.DESCRIBE),
-                                acl(
-                                        ResourceType.CLUSTER,
-                                        "kafka-cluster",
-                                        AclOperation.DESCRIBE_CONFIGS)))
-                .all()
-                .get();
-    }
-
-    private static AclBinding acl(ResourceType type, String name, AclOperation operation) {
-        return new AclBinding(
-                new ResourcePattern(type, name, PatternType.LITERAL),
-                new AccessControlEntry("User:mirror", "*", operation, AclPermissionType.ALLOW));
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        try (var _ = kafka;
-                var _ = node;
-                var _ = source;
-                var _ = target) {
-            // Closes those that have started.
-        }
-    }
-
-    /** The first promotion of any test ends the copy of ACLs. */
+    /** After a promotion by any test, ACLs are only compared. */
     @Test
     @Order(1)
     void aMigrationKeepsRecordsOffsetsSchemasAndAccessControl() throws Exception {
@@ -426,7 +276,7 @@ class MirrorTest {
         assertThat(fails(target.mirror("verify", sourceConfig, "--topics=lost.*")))
                 .contains(
                         "lost.gap-0: The source deleted offsets 3 to 5",
-                        "lost.taken: The topic is not mirrored");
+                        "Topic lost.taken is not copied");
         source.purge("lost.idle", 3);
         source.admin
                 .createPartitions(Map.of("lost.grown", NewPartitions.increaseTo(2)))
@@ -537,364 +387,5 @@ class MirrorTest {
                 .containsPattern("forced.scratch +\\S+ +unknown");
         assertThat(target.read("forced.orders")).hasSize(100);
         assertThat(target.committed("forced")).containsValue("95 note");
-    }
-
-    @Test
-    @Tag("swarm")
-    @Tag("copies")
-    void aGroupThatCannotBeReadIsNamedAndStopsOnlyItself() throws Exception {
-        var denial =
-                new AclBinding(
-                        new ResourcePattern(ResourceType.GROUP, "hidden", PatternType.LITERAL),
-                        new AccessControlEntry(
-                                "User:mirror", "*", AclOperation.DESCRIBE, AclPermissionType.DENY));
-        source.create("partly", 1);
-        source.write("partly", 10);
-        source.commit("hidden", "partly", 6);
-        source.commit("visible", "partly", 5);
-        source.admin.createAcls(List.of(denial)).all().get();
-        String problem = "The offsets of group hidden are not copied";
-        String topics = "--topics=partly";
-        try (var _ =
-                new MirrorProcess(
-                        directory,
-                        sourceConfig,
-                        topics,
-                        "--exclude=_schemas",
-                        "--without-acls",
-                        "-b",
-                        target.servers)) {
-            awaitCommitted("5 note", "visible");
-            await().atMost(TIMEOUT)
-                    .untilAsserted(() ->
-                            assertThat(fails(target.mirror("status", topics)))
-                                    .contains(problem)
-                                    .containsPattern("group offsets +problem"));
-            assertThat(fails(target.mirror("verify", sourceConfig, topics)))
-                    .contains("found 1 problem");
-            assertThat(fails(target.mirror("promote", sourceConfig, topics, "--dry-run")))
-                    .contains(problem);
-            assertThat(succeeds(target.mirror("promote", "--force", topics, "--dry-run")))
-                    .contains(problem);
-            succeeds(
-                    target.mirror(
-                            "promote",
-                            sourceConfig,
-                            topics,
-                            "--dry-run",
-                            "--exclude-groups=hidden"));
-
-            source.admin.deleteAcls(List.of(denial.toFilter())).all().get();
-            awaitCommitted("6 note", "hidden");
-            await().atMost(TIMEOUT).untilAsserted(() -> succeeds(target.mirror("status", topics)));
-        } finally {
-            source.admin.deleteAcls(List.of(denial.toFilter())).all().get();
-            source.admin.deleteConsumerGroups(List.of("hidden")).all().get();
-        }
-    }
-
-    @Test
-    @Tag("swarm")
-    @Tag("copies")
-    void settingsThatCanNoLongerBeCopiedAreAProblem() throws Exception {
-        var denial =
-                new AclBinding(
-                        new ResourcePattern(ResourceType.TOPIC, "stale", PatternType.LITERAL),
-                        new AccessControlEntry(
-                                "User:mirror",
-                                "*",
-                                AclOperation.DESCRIBE_CONFIGS,
-                                AclPermissionType.DENY));
-        source.create("stale", 1);
-        source.write("stale", 1);
-        String topics = "--topics=stale";
-        try (var _ =
-                new MirrorProcess(
-                        directory,
-                        sourceConfig,
-                        topics,
-                        "--exclude=_schemas",
-                        "--without-acls",
-                        "-b",
-                        target.servers)) {
-            target.awaitCopyOf(source, "stale");
-            source.admin.createAcls(List.of(denial)).all().get();
-            await().atMost(TIMEOUT)
-                    .during(Duration.ofSeconds(5))
-                    .untilAsserted(() ->
-                            assertThat(fails(target.mirror("status", topics)))
-                                    .contains("The settings of topic stale are not copied"));
-
-            source.admin.deleteAcls(List.of(denial.toFilter())).all().get();
-            await().atMost(TIMEOUT).untilAsserted(() -> succeeds(target.mirror("status", topics)));
-        } finally {
-            source.admin.deleteAcls(List.of(denial.toFilter())).all().get();
-        }
-    }
-
-    @Test
-    @Tag("swarm")
-    @Tag("copies")
-    void aShareGroupContinuesAtItsStartOffsetAndAStreamsGroupIsInUse() throws Exception {
-        var partition = new TopicPartition("jobs", 0);
-        var group = new ConfigResource(ConfigResource.Type.GROUP, "workers");
-        var setting =
-                new AlterConfigOp(
-                        new ConfigEntry("share.isolation.level", "read_committed"),
-                        AlterConfigOp.OpType.SET);
-        source.create("jobs", 1);
-        source.write("jobs", 10);
-        source.admin.incrementalAlterConfigs(Map.of(group, List.of(setting))).all().get();
-        source.admin.alterShareGroupOffsets("workers", Map.of(partition, 4L)).all().get();
-        try (var _ = new Running(connect(source), "jobs")) {
-            target.awaitCopyOf(source, "jobs");
-        }
-        String[] promote = {
-            "promote", sourceConfig, "--topics=jobs", "--idle=0s", "--without-acls"
-        };
-        var topology = new StreamsBuilder();
-        topology.stream("jobs", Consumed.with(Serdes.ByteArray(), Serdes.ByteArray()))
-                .foreach((_, _) -> {});
-        var settings = new Properties();
-        settings.putAll(
-                Map.of(
-                        "bootstrap.servers", source.servers,
-                        "application.id", "idle-stream",
-                        "group.protocol", "streams",
-                        "commit.interval.ms", "3600000",
-                        "state.dir", directory.resolve("streams").toString()));
-        var streams = new KafkaStreams(topology.build(), settings);
-        try {
-            streams.start();
-            await().atMost(TIMEOUT)
-                    .failFast(() -> streams.state().hasCompletedShutdown())
-                    .until(() -> streams.state() == KafkaStreams.State.RUNNING);
-            assertThat(fails(target.mirror(promote))).contains("are committing: idle-stream.");
-        } finally {
-            streams.close(
-                    CloseOptions.groupMembershipOperation(
-                            CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
-        }
-
-        await().atMost(TIMEOUT).untilAsserted(() -> succeeds(target.mirror(promote)));
-        assertThat(
-                        target.admin
-                                .listShareGroupOffsets(
-                                        Map.of("workers", new ListShareGroupOffsetsSpec()))
-                                .partitionsToOffsetInfo("workers")
-                                .get()
-                                .get(partition)
-                                .startOffset())
-                .isEqualTo(4);
-        assertThat(
-                        target.admin
-                                .describeConfigs(List.of(group))
-                                .all()
-                                .get()
-                                .get(group)
-                                .get("share.isolation.level")
-                                .value())
-                .isEqualTo("read_committed");
-    }
-
-    @Test
-    @Tag("swarm")
-    @Tag("copies")
-    void theClientFileIsEnoughToRequestAnOAuthToken() throws Exception {
-        var requests = new AtomicInteger();
-        var issuer =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        issuer.createContext(
-                "/",
-                exchange -> {
-                    requests.incrementAndGet();
-                    exchange.sendResponseHeaders(401, -1);
-                    exchange.close();
-                });
-        issuer.start();
-        try {
-            Path file =
-                    Files.writeString(
-                            directory.resolve("oauth.properties"),
-                            """
-                            bootstrap.servers=%s
-                            security.protocol=SASL_PLAINTEXT
-                            sasl.mechanism=OAUTHBEARER
-                            sasl.oauthbearer.token.endpoint.url=http://127.0.0.1:%d/token
-                            sasl.login.callback.handler.class=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler
-                            sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId="mirror" clientSecret="made-up";
-                            """
-                                    .formatted(source.servers, issuer.getAddress().getPort()));
-
-            Program run =
-                    Program.run(
-                            "../taffrail",
-                            "mirror",
-                            "run",
-                            "--dry-run",
-                            "--source-config=" + file,
-                            "-b",
-                            target.servers);
-
-            assertThat(fails(run)).contains("401").doesNotContain("made-up");
-            assertThat(requests).hasPositiveValue();
-        } finally {
-            issuer.stop(0);
-        }
-    }
-
-    @Test
-    @Tag("swarm")
-    @Tag("copies")
-    void aGroupFollowsTheSourceUntilItHasMembersInTheTarget() throws Exception {
-        var partition = new TopicPartition("moved", 0);
-        source.create("moved", 1);
-        source.write("moved", 10);
-        for (String group : List.of("reset", "deleted", "classic", "consumer")) {
-            source.commit(group, "moved", 4);
-        }
-        try (var mirror = new Running(connect(source), "moved")) {
-            awaitCommitted("4 note", "reset", "deleted", "classic", "consumer");
-            var commits = new AtomicInteger();
-            await().pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofMillis(1))
-                    .atMost(TIMEOUT)
-                    .until(() -> {
-                        // A group that replays commits again before the mirror has followed it.
-                        var next = new OffsetAndMetadata(3, "commit " + commits.incrementAndGet());
-                        source.admin
-                                .alterConsumerGroupOffsets("reset", Map.of(partition, next))
-                                .all()
-                                .get();
-                        return target.committed("reset").get(partition).startsWith("3 ");
-                    });
-            source.commit("classic", "moved", 2);
-            awaitCommitted("2 note", "classic");
-            try (var classic = member(target, "classic", "classic");
-                    var consumer = member(target, "consumer", "consumer")) {
-                source.commit("classic", "moved", 3);
-                await().atMost(TIMEOUT)
-                        .until(() ->
-                                mirror.notes.stream()
-                                        .anyMatch(note ->
-                                                note.contains("has members in the target")));
-                assertThat(target.committed("classic")).containsEntry(partition, "2 note");
-                classic.commitSync(Map.of(partition, new OffsetAndMetadata(9)));
-                consumer.commitSync(Map.of(partition, new OffsetAndMetadata(9)));
-            }
-        }
-        source.commit("reset", "moved", 1);
-        source.admin.deleteConsumerGroups(List.of("deleted")).all().get();
-
-        String[] promote = {
-            "promote", sourceConfig, "--topics=moved", "--idle=0s", "--without-acls"
-        };
-        try (var _ = member(source, "new-classic", "classic");
-                var _ = member(source, "new-consumer", "consumer")) {
-            assertThat(fails(target.mirror(promote)))
-                    .contains("are committing: new-classic, new-consumer.");
-        }
-        List<String> notes = new CopyOnWriteArrayList<>();
-        try (Connections from = connect(source);
-                Connections to = connect(target)) {
-            var options = new MirrorOptions(List.of("moved"), List.of(), List.of(), false);
-            new Promotion(from, to, options, Run.inRealTime(Limits.of(1, 60_000, 0)), notes::add)
-                    .promote(0, 2, false);
-        }
-        assertThat(String.join(" ", notes))
-                .contains(
-                        "that the source does not have: deleted.",
-                        "higher than in the source: classic, consumer.");
-        awaitCommitted("9 ", "classic", "consumer");
-        awaitCommitted("1 note", "reset");
-        awaitCommitted("4 note", "deleted");
-    }
-
-    private static void awaitCommitted(String offset, String... groups) {
-        for (String group : groups) {
-            await().pollDelay(Duration.ZERO)
-                    .atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThat(target.committed(group)).containsValue(offset));
-        }
-    }
-
-    /** Returns once it has read from the topic {@code moved}. */
-    private static KafkaConsumer<String, String> member(
-            Clients cluster, String group, String protocol) {
-        var member = cluster.consumer("group.id", group, "group.protocol", protocol);
-        member.subscribe(List.of("moved"));
-        await().pollInSameThread()
-                .atMost(TIMEOUT)
-                .until(() -> !member.poll(Duration.ofMillis(50)).isEmpty());
-        return member;
-    }
-
-    @Test
-    @Tag("swarm")
-    @Tag("copies")
-    void aStandbyOfTaffrailStartsAtAnyOffsetAndDoesNotReuseSchemaIds() throws Exception {
-        long startOffset = 7_000_000_000L;
-        try (var primaryNode = startNode("primary", false);
-                var standbyNode = startNode("standby", false);
-                var primary = new Clients(primaryNode.bootstrapServers());
-                var standby = new Clients(standbyNode.bootstrapServers())) {
-            createFarTopic(primary, startOffset);
-            primary.registerSchema();
-            try (var _ =
-                    new MirrorProcess(
-                            directory, "--source", primary.servers, "-b", standby.servers)) {
-                standby.awaitCopyOf(primary, "far");
-                standby.awaitCopyOf(primary, "_schemas");
-                assertThat(standby.describe("far"))
-                        .isEqualTo(primary.describe("far"))
-                        .first()
-                        .asString()
-                        .startsWith("0@" + startOffset);
-                assertThat(
-                                succeeds(
-                                        TaffrailCommand.run(
-                                                "schema",
-                                                "get",
-                                                "payments-value",
-                                                "--http",
-                                                standbyNode.httpUrl())))
-                        .contains("Payment");
-                assertThat(succeeds(standby.mirror("promote", "--force")))
-                        .contains("promoted 2 topics");
-                primary.write("far", 5);
-                standby.write("far", 1);
-                assertThat(standby.read("far")).hasSize(3);
-            }
-            Path schema = Files.writeString(directory.resolve("next.avsc"), "\"string\"");
-            assertThat(
-                            succeeds(
-                                    TaffrailCommand.run(
-                                            "schema",
-                                            "register",
-                                            "next-value",
-                                            schema.toString(),
-                                            "--http",
-                                            standbyNode.httpUrl())))
-                    .contains("10042");
-            assertThat(fails(primary.mirror("run", "--source", standby.servers)))
-                    .contains("Both clusters have schemas");
-            assertThat(fails(primary.mirror("run", "--source", primary.servers)))
-                    .contains("the same cluster");
-        }
-    }
-
-    private static void createFarTopic(Clients cluster, long startOffset) throws Exception {
-        cluster.create("far", 1, "mirror.in.progress", "true");
-        try (Connections sockets = connect(cluster)) {
-            var router = new Router(sockets, Run.inRealTime(Limits.of(1, 60_000, 0)));
-            PartitionRef partition =
-                    PartitionRef.allOf(router.metadata().image().topic("far")).getFirst();
-            ByteBuffer gaps = ByteBuffer.allocate(1 << 20);
-            new RestoredBatches(0, -1, gaps::put).fillTo(startOffset);
-            new Logs(router).restore(partition, gaps.flip());
-        }
-        cluster.purge("far", startOffset);
-        succeeds(cluster.mirror("promote", "--force"));
-        cluster.write("far", 2);
     }
 }

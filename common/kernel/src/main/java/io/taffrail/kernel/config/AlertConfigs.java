@@ -1,5 +1,6 @@
 package io.taffrail.kernel.config;
 
+import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,9 @@ import java.util.regex.Pattern;
 /** The cluster-wide settings of alerts, which can change while gateways run. */
 public final class AlertConfigs {
     public static final String LAG_MS = "alerts.lag.ms";
+
+    /** What a gateway that publishes alerts declares in its registration. */
+    public static final String DECLARED_TOPIC = "alerts.topic";
 
     private static final Pattern ENTRY = Pattern.compile("(.*\\S)\\s*=\\s*(\\d{1,18})");
 
@@ -21,6 +25,15 @@ public final class AlertConfigs {
                 "",
                 new ConfigConstraint.GroupDurations(),
                 "The lag thresholds of alerts in milliseconds, such as billing=30000,*=900000. Each entry replaces that of taffrail.alerts.lag for the same group.");
+    }
+
+    /** Whether a gateway of the cluster publishes alerts to that topic. */
+    public static boolean isTopic(MetadataImage image, String topic) {
+        return image.nodes().stream()
+                .anyMatch(node ->
+                        topic.equals(
+                                image.configs(ClusterSettings.declaredBy(node.id()))
+                                        .get(DECLARED_TOPIC)));
     }
 
     /** The thresholds by group. */

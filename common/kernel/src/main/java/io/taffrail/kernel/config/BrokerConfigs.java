@@ -238,6 +238,7 @@ public final class BrokerConfigs {
         TransactionConfigs.addTo(catalogue);
         ShareConfigs.addToBroker(catalogue);
         AlertConfigs.addTo(catalogue);
+        PassiveMode.addTo(catalogue);
         TierConfigs.addToBroker(catalogue);
         BackupConfigs.addToBroker(catalogue);
         CleanerConfigs.addTo(catalogue);

@@ -118,7 +118,16 @@ public final class EffectiveConfigs {
         var candidates = new ArrayList<>(value.candidates());
         Candidate fallback = candidates.removeLast();
         candidates.removeIf(each -> !required.allows(each.value(), each.source()));
-        candidates.add(new Candidate(fallback.name(), required.value(), ConfigSource.DEFAULT));
+        boolean isForTombstones =
+                key.name().equals(TopicConfigs.DELETE_RETENTION_MS)
+                        && ScheduleTopics.hasPrefix(topic);
+        candidates.add(
+                new Candidate(
+                        fallback.name(),
+                        isForTombstones
+                                ? Long.toString(ScheduleConfigs.DEFAULT_TOMBSTONE_MS)
+                                : required.value(),
+                        ConfigSource.DEFAULT));
         if (key.name().equals(TopicConfigs.MAX_MESSAGE_BYTES) && ScheduleTopics.hasPrefix(topic)) {
             raiseToTarget(topic, candidates);
         }

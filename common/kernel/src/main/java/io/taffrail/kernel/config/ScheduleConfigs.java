@@ -28,8 +28,14 @@ public final class ScheduleConfigs {
     /** What the headers of a pending record can add to the size of the delivered one. */
     static final int HEADER_BYTES = 1024;
 
-    /** A new owner reads the whole log, so tombstones are kept only briefly. */
+    /** The shortest time for which a schedule may keep its tombstones. */
     static final long TOMBSTONE_MS = 3_600_000;
+
+    /**
+     * The default outlasts an outage of a mirror. A new owner reads the whole log, so it is not
+     * longer.
+     */
+    static final long DEFAULT_TOMBSTONE_MS = 86_400_000;
 
     /** The overrides of a new schedule. */
     public static final Map<String, String> DEFAULTS =

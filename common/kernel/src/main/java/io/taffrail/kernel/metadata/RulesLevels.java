@@ -136,6 +136,12 @@ public record RulesLevels(short min, short max) {
     /** From this level on, gateways ask brokers what uses their disks. */
     public static final short DISK_ACTIVITIES = 10;
 
+    /** From this level on, a cluster can be passive, and gateways declare their alerts topic. */
+    public static final short PASSIVE_MODE = 10;
+
+    /** From this level on, mirrors mark the copies of consumer groups and the topics of drills. */
+    public static final short DRILLS = 10;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * all derive it here, so that they agree. Deterministic, without I/O.
  *
  * @param sources the bootstrap servers of the mirrors that have reported
- * @param rows one for each kind, in their order; none if no topic is mirrored
+ * @param rows one for each kind, in their order; none if no topic is mirrored or left behind
  */
 public record MirrorCoverage(List<String> sources, List<Row> rows) {
 
@@ -69,7 +69,16 @@ public record MirrorCoverage(List<String> sources, List<Row> rows) {
             Function<UUID, @Nullable MirrorStatus> statuses,
             Collection<MirrorReport> reports,
             long nowMs) {
-        if (mirrored.isEmpty()) {
+        List<MirrorReport> withoutTopics =
+                reports.stream()
+                        .filter(each ->
+                                each.topicIds().isEmpty()
+                                        && nowMs - each.reportedMs()
+                                                <= MirrorStatus.STOPPED_AFTER_MS
+                                        && each.parts().stream()
+                                                .anyMatch(part -> !part.problems().isEmpty()))
+                        .toList();
+        if (mirrored.isEmpty() && withoutTopics.isEmpty()) {
             return NONE;
         }
         Set<UUID> unreported = new HashSet<>();
@@ -84,6 +93,7 @@ public record MirrorCoverage(List<String> sources, List<Row> rows) {
             }
         }
         long startedMs = current.stream().mapToLong(MirrorReport::startedMs).min().orElse(nowMs);
+        current.addAll(withoutTopics);
         List<Row> rows = new ArrayList<>();
         // Positions wait for their records, and everything waits for a mirror that has stopped.
         boolean areRecordsLate = false;

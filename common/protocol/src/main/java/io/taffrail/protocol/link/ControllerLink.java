@@ -1,10 +1,13 @@
 package io.taffrail.protocol.link;
 
+import io.taffrail.kernel.config.AlertConfigs;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.LetterCase;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.kernel.runtime.TimedExecutor;
@@ -145,7 +148,32 @@ public final class ControllerLink implements AutoCloseable {
 
     /** Makes a broker's static settings part of its registration. Call before {@link #register}. */
     public void declare(Map<String, String> properties) {
+        if (PassiveMode.isIn(properties)) {
+            declarePassive();
+        }
         loop.execute(() -> settings.putAll(ClusterSettings.declaredIn(properties)));
+    }
+
+    /** Controllers of a lower level would ignore it, and the cluster would start to deliver. */
+    private void declarePassive() {
+        short level = image().featureLevel(RulesLevels.FEATURE);
+        if (level < RulesLevels.PASSIVE_MODE) {
+            String why =
+                    "%s requires %s level %d, but the cluster is at level %d: start without it and without a route to the webhooks' URLs, and run `taffrail cluster finalize-upgrade`"
+                            .formatted(
+                                    PassiveMode.SETTING,
+                                    RulesLevels.FEATURE,
+                                    RulesLevels.PASSIVE_MODE,
+                                    level);
+            failFatally(why);
+            throw new IllegalStateException(why);
+        }
+        loop.execute(() -> settings.put(PassiveMode.SETTING, "true"));
+    }
+
+    /** Declares where this gateway publishes alerts. Call before {@link #register}. */
+    public void declareAlerts(String topic) {
+        loop.execute(() -> settings.put(AlertConfigs.DECLARED_TOPIC, topic));
     }
 
     /** Declares the address of this broker's object store. Call before {@link #register}. */

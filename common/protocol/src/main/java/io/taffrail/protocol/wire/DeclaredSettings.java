@@ -2,12 +2,15 @@ package io.taffrail.protocol.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.taffrail.kernel.config.AlertConfigs;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.LetterCase;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -40,10 +43,16 @@ public final class DeclaredSettings {
                                 Collectors.toMap(
                                         parts -> parts[0], parts -> parts[1], (_, last) -> last));
         var declared = new TreeMap<>(ClusterSettings.declaredIn(given));
-        declared.compute(Protections.SETTING, (name, _) -> given.get(name));
-        declared.compute(TierConfigs.DECLARED, (name, _) -> given.get(name));
-        declared.compute(TierConfigs.URL, (name, _) -> given.get(name));
-        declared.compute(LetterCase.IGNORED, (name, _) -> given.get(name));
+        for (String name :
+                List.of(
+                        Protections.SETTING,
+                        TierConfigs.DECLARED,
+                        TierConfigs.URL,
+                        LetterCase.IGNORED,
+                        PassiveMode.SETTING,
+                        AlertConfigs.DECLARED_TOPIC)) {
+            declared.compute(name, (_, _) -> given.get(name));
+        }
         return declared;
     }
 
@@ -58,6 +67,7 @@ public final class DeclaredSettings {
         return switch (name) {
             case TierConfigs.URL -> RulesLevels.TIER_RULES;
             case LetterCase.IGNORED -> RulesLevels.LETTER_CASE;
+            case PassiveMode.SETTING, AlertConfigs.DECLARED_TOPIC -> RulesLevels.PASSIVE_MODE;
             default -> RulesLevels.CLUSTER_SETTINGS;
         };
     }

@@ -74,6 +74,10 @@ public final class GatewayLifecycle implements SmartLifecycle {
         linkLoop = loop;
         ControllerLink connected = cluster.connect(linkConfig(), loop);
         link = connected;
+        String alertsTopic = environment.getProperty("taffrail.alerts.topic", "");
+        if (!alertsTopic.isEmpty()) {
+            connected.declareAlerts(alertsTopic);
+        }
         // The registration contains the listener's address, so the listener opens first.
         listener.open(connected, cluster.isolation())
                 .whenComplete((opened, failure) -> {

@@ -22,6 +22,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         DISK_FAILED("bad"),
         NO_CONTROLLER("bad"),
         OBJECT_UNREADABLE("bad"),
+        CLUSTER_PASSIVE("warn"),
         BROKER_DOWN("warn"),
         BROKER_SILENT("warn"),
         DISK_ALMOST_FULL("warn"),

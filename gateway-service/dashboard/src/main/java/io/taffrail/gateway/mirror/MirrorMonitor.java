@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Combines the metadata with what mirrors report. The metadata decides which topics are mirrored,
- * so a mirror that never reports is noticed, and promoted topics are not. Without a mirrored topic,
- * it reads nothing.
+ * so a mirror that never reports is noticed, and promoted topics are not. If no mirror has ever
+ * run, it reads nothing.
  */
 public final class MirrorMonitor {
 
@@ -39,7 +39,7 @@ public final class MirrorMonitor {
     }
 
     private final ClusterMetadata metadata;
-    private final PartitionReader reader;
+
     private final MirrorSeries series;
     private final Clock clock;
     private final AtomicBoolean isMeasuring = new AtomicBoolean();
@@ -48,13 +48,13 @@ public final class MirrorMonitor {
     // Owned by the round in progress.
     private MetadataImage image = MetadataImage.EMPTY;
     private List<TopicImage> mirrored = List.of();
-    private StatusLog log;
+    private final StatusLog log;
     private Map<UUID, Moment> unknownSince = Map.of();
 
     public MirrorMonitor(
             ClusterMetadata metadata, PartitionReader reader, MirrorSeries series, Clock clock) {
         this.metadata = metadata;
-        this.reader = reader;
+
         this.series = series;
         this.clock = clock;
         this.log = new StatusLog(reader);
@@ -83,7 +83,7 @@ public final class MirrorMonitor {
     /** One round. Blocks. */
     void measure() {
         follow(metadata.image());
-        boolean hasLog = !mirrored.isEmpty() && image.topic(MirrorStatus.TOPIC) != null;
+        boolean hasLog = image.topic(MirrorStatus.TOPIC) != null;
         boolean isKnown = !image.clusterId().isEmpty() && (!hasLog || log.catchUp());
         Mirrors next = isKnown ? mirrors(clock.now()) : Mirrors.UNKNOWN;
         series.publish(next.topics().values(), next.coverage());
@@ -102,9 +102,6 @@ public final class MirrorMonitor {
                         .map(next::topic)
                         .filter(Objects::nonNull)
                         .toList();
-        if (mirrored.isEmpty()) {
-            log = new StatusLog(reader);
-        }
     }
 
     private Mirrors mirrors(Moment now) {

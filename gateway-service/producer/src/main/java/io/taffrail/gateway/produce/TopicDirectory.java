@@ -15,6 +15,7 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.SchemaConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
@@ -149,10 +150,13 @@ public final class TopicDirectory {
                 && isCreationAllowed();
     }
 
-    private static @Nullable Rejection writeRejection(String name, CallerAccess caller) {
+    private @Nullable Rejection writeRejection(String name, CallerAccess caller) {
         Rejection rejection = caller.rejection(Operation.WRITE, ResourceKind.TOPIC, name);
         if (rejection == null) {
             rejection = StateTopics.writeRejection(name);
+        }
+        if (rejection == null) {
+            rejection = PassiveMode.rejection(metadata.image(), name);
         }
         return rejection != null ? rejection : caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
     }

@@ -2,6 +2,7 @@ package io.taffrail.gateway.schedule;
 
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -30,7 +31,7 @@ final class ReleaseRules {
                                 + " is being restored: retry when the restore has finished");
             }
         }
-        return null;
+        return PassiveMode.rejection(image, ScheduleTopics.of(topic));
     }
 
     /** Why no record is released, or null. */

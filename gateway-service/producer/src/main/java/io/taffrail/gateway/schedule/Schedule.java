@@ -5,6 +5,7 @@ import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.KeyMemory;
 import io.taffrail.gateway.schedule.Entry.State;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ScheduleTopics;
@@ -157,9 +158,13 @@ final class Schedule implements ScheduleLog.Observer {
         }
         long nowMs = ports.clock().nowMs();
         String obstacle = ReleaseRules.obstacle(ports.topics().image(), topic);
-        // The source of a mirror delivers the records, so a standby's are never late.
+        // Another cluster delivers the records of a standby or a passive one, so they are never
+        // late.
         Entry first =
-                MirrorConfigs.isMirrored(ports.topics().image(), topic) ? null : index.first();
+                MirrorConfigs.isMirrored(ports.topics().image(), topic)
+                                || PassiveMode.isOn(ports.topics().image())
+                        ? null
+                        : index.first();
         return new ScheduleStatus(
                 topic,
                 true,

@@ -11,6 +11,7 @@ import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -62,7 +63,8 @@ final class Conditions {
                 image,
                 Retries.of(configs, group),
                 Boolean.parseBoolean(ShareConfigs.value(configs, group, ShareConfigs.PAUSED))
-                        || MirrorConfigs.awaitsPromotion(image, webhook.id()),
+                        || MirrorConfigs.awaitsPromotion(image, webhook.id())
+                        || PassiveMode.rejection(image, webhook.id().topic()) != null,
                 image.access().webhooks().getOrDefault(webhook.id(), webhook).secrets());
     }
 

@@ -14,6 +14,7 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
@@ -47,6 +48,9 @@ public record InboundServices(
     @Nullable String obstacle(InboundEndpoint endpoint, CallerAccess creator) {
         MetadataImage image = metadata.image();
         String topic = endpoint.id().topic();
+        if (PassiveMode.rejection(image, topic) instanceof Rejection passive) {
+            return passive.message();
+        }
         if (endpoint.isPaused()) {
             return "the endpoint is paused%s: to resume it, run `taffrail inbound set %s %s -c paused=false`"
                     .formatted(
