@@ -57,6 +57,10 @@ public final class AccessControl {
             return allows() && appliesTo(topic);
         }
 
+        public boolean isOnCluster() {
+            return resourceType == ResourceType.CLUSTER.code();
+        }
+
         public boolean isOnTopics() {
             return resourceType == ResourceType.TOPIC.code();
         }

@@ -129,7 +129,8 @@ final class AccessCopy {
                             .filter(acl ->
                                     acl.isOnTopics()
                                             ? !ownership.areAllMoved(acl::appliesTo)
-                                            : !hasMoved(acl.principal(), ownership)));
+                                            : acl.isOnCluster()
+                                                    || !hasMoved(acl.principal(), ownership)));
             return;
         }
         noteEffects(wanted);
@@ -146,8 +147,15 @@ final class AccessCopy {
                 () -> changeAcls(added, revoked));
     }
 
+    /** Any user can be a member of a group, and is one of all users. */
     private boolean hasMoved(String principal, Ownership ownership) {
-        List<Acl> own = allAcls.stream().filter(acl -> acl.principal().equals(principal)).toList();
+        List<Acl> own =
+                allAcls.stream()
+                        .filter(acl ->
+                                acl.principal().equals(principal)
+                                        || acl.principal().equals("User:*")
+                                        || acl.principal().startsWith(Principal.GROUP + ":"))
+                        .toList();
         return ownership.areAllMoved(
                 topic -> own.stream().anyMatch(acl -> acl.allowsOnTopic(topic)));
     }
@@ -283,11 +291,7 @@ final class AccessCopy {
         problems.addAll(plan.problems());
         Ownership ownership = Ownership.read(clusters, statusLog);
         if (!ownership.isWithSource()) {
-            report(
-                    ownership,
-                    "users and their keys",
-                    plan.changedUsers().stream()
-                            .filter(user -> !hasMoved("User:" + user, ownership)));
+            report(ownership, "users and their keys", plan.changedUsers().stream());
             return;
         }
         if (!plan.kept.isEmpty()) {

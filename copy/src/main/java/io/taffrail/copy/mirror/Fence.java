@@ -70,6 +70,10 @@ final class Fence {
     }
 
     private void promote(List<MirroredTopic> topics, Set<String> detached, boolean isDryRun) {
+        if (PassiveMode.isOn(router.image())) {
+            notes.add(
+                    "The target is passive. To let it accept writes, run `taffrail cluster mode active` there.");
+        }
         Map<String, String> rejected =
                 router.retry(
                         "promote the topics",
@@ -114,10 +118,7 @@ final class Fence {
      * @return the ends of the partitions that are available
      */
     Map<PartitionRef, Long> await(List<MirroredTopic> topics) {
-        if (PassiveMode.isOn(router.image())) {
-            notes.add(
-                    "The target is passive. To let it accept writes, run `taffrail cluster mode active` there.");
-        }
+
         Set<PartitionRef> waiting =
                 topics.stream()
                         .flatMap(topic -> PartitionRef.allOf(topic.image()).stream())

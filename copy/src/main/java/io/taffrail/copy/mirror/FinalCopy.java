@@ -170,10 +170,7 @@ final class FinalCopy implements AutoCloseable {
         PositionCopy.Result result = positions.commit(source);
         List<String> problems = result.round().orThrow().problems();
         result.describe(clusters.notes());
-        clusters.notes()
-                .add(
-                        "These groups have offsets that the source does not have: %s. If the source has deleted them, move the groups with `taffrail group reset`.",
-                        positions.onlyInTarget(source, topics::contains));
+
         return problems;
     }
 

@@ -49,6 +49,10 @@ public final class ForcedPromotion {
             promoted.markDrill(topics, plan.isPartial());
             fence.promote(topics, statuses);
             promoted.remember(plan.selected(), last);
+            if (plan.isPartial() && !topics.isEmpty()) {
+                notes.accept(
+                        "Other topics stay mirrored, so a standby keeps following the users, keys and ACLs of its primary. If this is a failover, stop the mirror.");
+            }
             ends.putAll(fence.await(plan.selected()));
         }
         return topics.stream()

@@ -75,22 +75,38 @@ final class Handover implements AutoCloseable {
         endpoints.handOver(options.withUsers());
     }
 
-    /** Follows the fence, so a failure does not fail the promotion. */
+    /**
+     * Follows the fence, so a failure does not fail the promotion. It includes the topics of an
+     * earlier command, which may have been interrupted before this step.
+     */
     void finish() {
+        var remaining = new SourceSchedules(clusters);
         try {
-            SourceWebhooks.pause(clusters, plan.names());
-            // It may be activated again for its other topics.
-            if (isSourcePassive) {
-                schedules.pause().forEach(clusters.notes()::add);
-                endpoints.pause(plan.names());
-            }
+            var log = new StatusLog(clusters.router(), clusters.run());
+            log.read();
+            Set<String> names =
+                    clusters.router()
+                            .retry("read the promoted topics", () -> Ownership.read(clusters, log))
+                            .moved();
+            names.addAll(plan.names());
+            List<MirroredTopic> topics =
+                    plan.selected().stream()
+                            .filter(topic ->
+                                    names.contains(topic.name())
+                                            && topic.in(clusters.source().layout()) != null)
+                            .toList();
+            names.retainAll(topics.stream().map(MirroredTopic::name).toList());
+            SourceWebhooks.pause(clusters, names);
+            endpoints.pause(names);
+            remaining.check(topics).forEach(clusters.notes()::add);
+            remaining.pause().forEach(clusters.notes()::add);
         } catch (CopyException e) {
             clusters.notes()
                     .add(
-                            "The topics are promoted, but the source may still deliver their records. Keep it passive, or shut it down. "
+                            "The topics are promoted, but the source may still deliver their records. Repeat this command, or shut the source down. "
                                     + e.getMessage());
         } finally {
-            commit();
+            endpoints.handOver(options.withUsers());
         }
     }
 

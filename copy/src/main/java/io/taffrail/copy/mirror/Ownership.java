@@ -3,6 +3,7 @@ package io.taffrail.copy.mirror;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.io.IOException;
@@ -24,6 +25,10 @@ record Ownership(MetadataImage target, SortedSet<String> moved, SortedSet<String
      */
     static Ownership read(Clusters clusters, StatusLog log) throws IOException {
         Layout source = clusters.source().layout();
+        // A passive source serves no clients, so what began as a drill is a failover.
+        boolean hasDrills =
+                clusters.source().isTaffrail()
+                        && !PassiveMode.isOn(clusters.primary().router().image());
         Router.Metadata target = clusters.router().refresh();
         var ownership = new Ownership(target.image(), new TreeSet<>(), new TreeSet<>());
         for (MirroredTopic topic : MirroredTopic.allIn(target)) {
@@ -31,7 +36,7 @@ record Ownership(MetadataImage target, SortedSet<String> moved, SortedSet<String
                 ownership.mirrored.add(topic.name());
             } else if (topic.isFrom(source)
                     && !MirroredTopic.hasStopped(log.statuses().get(topic.image().id()))
-                    && !(PromotedTopics.isDrill(log, topic) && clusters.source().isTaffrail())) {
+                    && !(hasDrills && PromotedTopics.isDrill(log, topic))) {
                 ownership.moved.add(topic.name());
             }
         }
@@ -64,7 +69,7 @@ record Ownership(MetadataImage target, SortedSet<String> moved, SortedSet<String
 
     /** The problem for state that differs, and that the mirror must not change. */
     String difference(String subject, String option) {
-        return "Since the promotion of topic %s, changes are no longer copied, and the clusters differ in %s. Make the same change in both, or add %s. After a drill, delete its topics in the target."
+        return "Since the promotion of topic %s, changes are no longer copied, and the clusters differ in %s. Make the same change in both, or add %s. If you delete all promoted topics, the source's state replaces the target's again."
                 .formatted(moved.first(), subject, option);
     }
 }

@@ -500,7 +500,9 @@ final class PositionCopy {
         targetGroups
                 .list()
                 .forEach((name, group) -> {
-                    if (options.selectsGroup(name) && !group.isShareGroup()) {
+                    if (options.selectsGroup(name)
+                            && !group.isShareGroup()
+                            && !marks.has(markOf(name))) {
                         coordinators.put(name, group.coordinator());
                     }
                 });

@@ -114,6 +114,7 @@ public final class Promotion {
         var checks = new PromotionChecks(clusters, options, plan);
         if (plan.topics().isEmpty()) {
             if (!isDryRun) {
+                new Handover(clusters, options, plan).finish();
                 confirm(plan, Map.of());
             }
             judge.require(checks.topics());
@@ -125,6 +126,7 @@ public final class Promotion {
             obstacles.addAll(checks.all(before));
             judge.require(obstacles);
             if (isDryRun) {
+                judge.require(checks.insteadOfCopying());
                 pause(idleMs);
                 judge.require(checks.activity().since(before));
             } else {

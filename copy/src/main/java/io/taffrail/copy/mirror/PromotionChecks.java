@@ -3,6 +3,7 @@ package io.taffrail.copy.mirror;
 import io.taffrail.copy.Names;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.TopicChanges.NewTopic;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,10 +39,29 @@ final class PromotionChecks {
         log.read();
         List<Obstacle> found = new ArrayList<>(topics());
         found.addAll(diverged());
+        new Fence(clusters.router(), clusters.notes()).check(plan.topics());
         found.addAll(
                 Obstacle.of(
                         Obstacle.Kind.INCOMPLETE,
                         clusters.source().retry("compare the clusters", () -> otherState(source))));
+        return found;
+    }
+
+    /** What only copying would find out, from the reports of a running mirror. */
+    List<Obstacle> insteadOfCopying() {
+        List<Obstacle> found = new ArrayList<>();
+        for (MirroredTopic topic : plan.topics()) {
+            MirrorStatus status = log.statuses().get(topic.image().id());
+            for (PartitionRef partition : PartitionRef.allOf(topic.image())) {
+                if (status != null
+                        && !status.isStopped(clusters.run().nowMs())
+                        && PartitionCopies.statusOf(partition, status).problem()
+                                instanceof Problem problem
+                        && problem.kind() == Problem.Kind.OTHER) {
+                    found.add(Obstacle.of(Obstacle.Kind.STALLED, partition, problem));
+                }
+            }
+        }
         return found;
     }
 
@@ -95,6 +115,10 @@ final class PromotionChecks {
     private List<String> otherState(SourceActivity source) throws IOException {
         PositionCopy.Result groups = positions.check(source.groups());
         groups.describe(clusters.notes());
+        clusters.notes()
+                .add(
+                        "These groups have offsets only in the target, and keep them: %s. If they were trials, delete them.",
+                        positions.onlyInTarget(source.groups(), plan.names()::contains));
         List<String> problems = new ArrayList<>(groups.round().problems());
         problems.addAll(
                 new QueueCopy(clusters, options, copies, log)

@@ -104,10 +104,11 @@ final class QueueCopy {
 
     /** Reads the target. Returns false if neither cluster has anything to compare. */
     private boolean begin(Snapshot source) throws IOException {
-        boolean hasWebhooks =
+        boolean hasDefinitions =
                 source.image() instanceof MetadataImage image
-                        && !image.access().webhooks().isEmpty();
-        if (source.queues().isEmpty() && !hasWebhooks && markedGroups().isEmpty()) {
+                        && !(image.access().webhooks().isEmpty()
+                                && image.configuredNames(ConfigResource.Type.GROUP).isEmpty());
+        if (source.queues().isEmpty() && !hasDefinitions && markedGroups().isEmpty()) {
             return false;
         }
         problems.clear();
@@ -151,10 +152,7 @@ final class QueueCopy {
                     && options.selectsGroup(name)
                     && !source.settings().containsKey(name)
                     && !Webhook.Id.isGroup(name)) {
-                attempt(
-                        "deletion of queue " + name,
-                        "copied",
-                        () -> deleteIfUnused(name, source, plan));
+                attempt("deletion of queue " + name, "copied", () -> deleteIfUnused(name, plan));
             }
         }
         return new Round(ends.copiedUpToMs(), List.copyOf(problems), List.copyOf(delays));
@@ -210,6 +208,15 @@ final class QueueCopy {
                                 Objects.requireNonNull(image)
                                         .configs(ConfigResource.group(id.group()))));
         var plan = new QueuePlan(target, clusters.source().layout().clusterId(), settings);
+        if (image != null) {
+            plan.planUnstarted(
+                    image,
+                    group ->
+                            options.selectsGroup(group)
+                                    && !source.settings().containsKey(group)
+                                    && !(listed.get(group) instanceof Group own
+                                            && own.isShareGroup()));
+        }
         boolean copiesWebhooks = image != null && options.withUsers();
         if (copiesWebhooks) {
             Trust trust =
@@ -434,7 +441,7 @@ final class QueueCopy {
     }
 
     /** Frees the name of a copy that has no progress left in any topic. */
-    private void deleteIfUnused(String name, Snapshot source, QueuePlan plan) throws IOException {
+    private void deleteIfUnused(String name, QueuePlan plan) throws IOException {
         if (listed.get(name) instanceof Group group
                 && group.isShareGroup()
                 && !group.hasMembers()
@@ -442,12 +449,7 @@ final class QueueCopy {
                 && !(new Groups(clusters.source()).list().get(name) instanceof Group original
                         && original.isShareGroup())
                 && groups.delete(group.coordinator(), name).orThrow()) {
-            Map<String, String> settings =
-                    new TreeMap<>(
-                            Objects.requireNonNull(source.image())
-                                    .configs(ConfigResource.group(name)));
-            settings.remove(MirrorConfigs.SOURCE);
-            administration.importOnce(plan.changes(name, settings));
+            administration.importOnce(plan.changes(name, Map.of()));
         }
     }
 }

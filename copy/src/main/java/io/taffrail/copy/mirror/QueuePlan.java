@@ -2,6 +2,7 @@ package io.taffrail.copy.mirror;
 
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
@@ -140,6 +141,29 @@ final class QueuePlan {
                 notes.add(
                         "The copy of %s is deleted, because its URL has changed in the source."
                                 .formatted(id));
+            }
+        }
+    }
+
+    /**
+     * Follows the settings of the queues that have no progress yet, which decide where they start.
+     */
+    void planUnstarted(MetadataImage source, Predicate<String> isUnstarted) {
+        Set<String> groups = new TreeSet<>(source.configuredNames(ConfigResource.Type.GROUP));
+        groups.addAll(target.configuredNames(ConfigResource.Type.GROUP));
+        for (String group : groups) {
+            ConfigResource resource = ConfigResource.group(group);
+            if (isUnstarted.test(group)
+                    && !Webhook.Id.isGroup(group)
+                    && (isCopy(group) || target.configs(resource).isEmpty())) {
+                Map<String, String> wanted = new TreeMap<>(source.configs(resource));
+                boolean isQueue =
+                        wanted.keySet().stream()
+                                .anyMatch(name ->
+                                        name.startsWith("share.")
+                                                || name.equals(ShareConfigs.DEAD_LETTER_TOPIC));
+                wanted.put(MirrorConfigs.SOURCE, sourceClusterId);
+                settings.addAll(changes(group, isQueue ? wanted : Map.of()));
             }
         }
     }

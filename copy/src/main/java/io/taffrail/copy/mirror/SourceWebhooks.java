@@ -23,9 +23,12 @@ final class SourceWebhooks {
     /** Follows the fence, because a mirror would copy an earlier pause. */
     static void pause(Clusters clusters, Set<String> topics) {
         MetadataImage target = clusters.router().image();
+        MetadataImage source = clusters.primary().router().image();
         Set<String> groups =
                 target.access().webhooks().keySet().stream()
-                        .filter(id -> topics.contains(id.topic()))
+                        .filter(id ->
+                                topics.contains(id.topic())
+                                        && source.access().webhooks().containsKey(id))
                         .map(Webhook.Id::group)
                         .filter(group ->
                                 target.configs(ConfigResource.group(group))

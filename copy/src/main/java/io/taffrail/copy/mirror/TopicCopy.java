@@ -112,6 +112,12 @@ final class TopicCopy {
                         .toList();
         var plan = new TopicPlan(source, topics, clusters.source().settings(described), target);
         plan.omitted.putAll(omitted);
+        for (MirroredTopic topic : plan.promoted) {
+            if (PromotedTopics.isDrill(log, topic) && clusters.source().isTaffrail()) {
+                plan.omitted.put(
+                        topic.name(), "it was promoted for a drill. " + remedy(topic.name()));
+            }
+        }
         try {
             leftBehind(clusters, plan.promoted, log)
                     .forEach((name, why) -> plan.omitted.put(name, why + ". " + remedy(name)));

@@ -254,8 +254,11 @@ public final class StandbySimulation {
                                 case RECORDS -> !expected.containsKey(each);
                                 case WEBHOOK, ENDPOINT ->
                                         handedOver.contains(each.topic())
-                                                || !found.containsKey(each);
-                                default -> true;
+                                                || !(found.containsKey(each)
+                                                        || primary.has(each.topic()));
+                                default ->
+                                        handedOver.contains(each.topic())
+                                                || !primary.has(each.topic());
                             };
             require(
                     mayDiffer || Objects.equals(expected.get(each), found.get(each)),

@@ -17,9 +17,13 @@ import io.taffrail.copy.mirror.Overview;
 import io.taffrail.copy.mirror.Promotion;
 import io.taffrail.copy.mirror.TopicStatus;
 import io.taffrail.copy.mirror.Verification;
+import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
@@ -29,6 +33,7 @@ import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.wire.ExportMetadataRequest;
 import io.taffrail.protocol.wire.ExportMetadataResponse;
+import io.taffrail.protocol.wire.ImportMetadataRequest;
 import io.taffrail.protocol.wire.RestoredRecords;
 import io.taffrail.simulation.backup.Site;
 import java.io.IOException;
@@ -365,6 +370,56 @@ class PromotionTest {
                                             .flatExtracting(Verification.Result::problems)
                                             .containsAll(recordProblems());
                                 }));
+    }
+
+    @Test
+    void aForgottenDrillStopsASwitch() {
+        afterTheFirstCopy(() -> {
+            ForcedPromotion.promote(target.connect(), only(SCRATCH), newRun(), notes::add, false);
+
+            requireRejection(ALL, "Topic scratch is not copied: it was promoted for a drill");
+        });
+    }
+
+    @Test
+    void aRepeatedPromotionPausesTheWebhooksOfTheSource() {
+        afterTheFirstCopy(() -> {
+            var group = ConfigResource.group("webhook:scratch:partner");
+            new OperatedCluster(source).toggleWebhook(SCRATCH);
+            Connections failing =
+                    intercept(
+                            Release.TAFFRAIL.of(source),
+                            request -> {
+                                if (request instanceof ImportMetadataRequest) {
+                                    throw new CopyException("interrupted");
+                                }
+                                return null;
+                            });
+            promotion(failing, ALL).promote(0, 2, false);
+            awaitNote("the source may still deliver");
+
+            assertThat(promotion(ALL).promote(0, 2, false)).isEmpty();
+
+            assertThat(source.image().configs(group)).containsEntry(ShareConfigs.PAUSED, "true");
+            assertThat(target.image().configs(group)).doesNotContainKey(ShareConfigs.PAUSED);
+        });
+    }
+
+    @Test
+    void aQueueThatHasNotStartedKeepsItsSettings() {
+        afterTheFirstCopy(() -> {
+            var group = ConfigResource.group("workers");
+            new Administration(router(source))
+                    .importMetadata(
+                            List.of(
+                                    new ConfigChanged(
+                                            group, ShareConfigs.OFFSET_RESET, "earliest")));
+
+            promotion(ALL).promote(0, 2, false);
+
+            assertThat(target.image().configs(group))
+                    .containsEntry(ShareConfigs.OFFSET_RESET, "earliest");
+        });
     }
 
     @Test

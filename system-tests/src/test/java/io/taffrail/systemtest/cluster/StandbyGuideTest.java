@@ -90,7 +90,7 @@ class StandbyGuideTest {
         primary.call("PUT", "/topics/orders/webhooks/shipping", "{'url':'" + url + "'}");
         primary.call("POST", RECORDS, "'first'");
         inbound =
-                primary.json("inbound set orders shop")
+                primary.json("inbound set orders shop --sender url")
                         .path("url")
                         .asString()
                         .replaceFirst(".*(?=/inbound/)", "");
@@ -100,10 +100,13 @@ class StandbyGuideTest {
         awaitCurrent(standby);
         assertThat(standby.call("GET", USERS, "")).contains("leaver");
         assertThat(standby.run("mirror promote --dry-run " + from(primary)))
-                .contains("would promote 2 topics");
+                .contains("would promote 3 topics");
         standby.run("mirror promote --force --topics drill");
         standby.call("POST", "/topics/drill/records", "1");
 
+        soon().untilAsserted(() ->
+                assertThat(standby.attempt("mirror status").output())
+                        .contains("promoted for a drill"));
         primary.run("user delete leaver");
         soon().until(() -> !standby.call("GET", USERS, "").contains("leaver"));
         primary.run("topic delete drill");
@@ -148,7 +151,7 @@ class StandbyGuideTest {
             awaitCurrent(rebuilt);
             standby.run("cluster mode passive");
             assertThat(rebuilt.run("mirror promote " + from(standby)))
-                    .contains("cluster mode active", "promoted 2 topics");
+                    .contains("cluster mode active", "promoted 3 topics");
         }
         assertThat(rebuilt.send("", "POST", inbound, "third").statusCode()).isEqualTo(200);
         soon().until(() -> delivered.contains("third"));
