@@ -18,6 +18,14 @@ groups:
           summary: "Group {{ $labels.group }} has no members and {{ $value }} unconsumed records"
           description: "Start its consumers, or delete the group if it is no longer needed."
 
+      - alert: TaffrailDeliveriesFail
+        expr: max by (cluster, namespace, release, type) (taffrail_delivery_problems) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Events are lost or delayed: {{ $labels.type }}"
+          description: "Run taffrail cluster health, which names the endpoint, webhook or topic, and the remedy."
+
       - alert: TaffrailMirrorStopped
         expr: sum by (cluster, namespace, release) (max by (cluster, namespace, release, topic) (taffrail_mirror_stopped)) > 0
         for: 2m

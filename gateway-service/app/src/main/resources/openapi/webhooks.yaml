@@ -40,6 +40,17 @@ paths:
       responses:
         '200': {description: 'The new secret.', content: {application/json: {schema: {$ref: '#/components/schemas/WebhookSecret'}}}}
         '404': {description: 'No such webhook.'}
+  /topics/{topic}/webhooks/{name}/skip:
+    post:
+      tags: [webhooks]
+      summary: Skip a failing record
+      description: Moves the record to the dead letters, from which it can be redriven.
+      parameters:
+        - {name: partition, in: query, required: true, description: 'The partition of the record.', schema: {type: integer, format: int32, minimum: 0}}
+        - {name: offset, in: query, required: true, description: 'The offset of the record.', schema: {type: integer, format: int64, minimum: 0}}
+      responses:
+        '200': {description: 'The record is finished.', content: {application/json: {schema: {$ref: '#/components/schemas/WebhookSkip'}}}}
+        '404': {description: 'No such webhook.'}
   /topics/{topic}/webhooks/{name}/test:
     post:
       tags: [webhooks]
@@ -85,8 +96,22 @@ components:
         gateway: {type: [integer, 'null'], format: int32}
         state: {type: string, enum: [active, probing, paused, blocked, unknown], description: 'A webhook is `probing` while it is slowed down by 429, 502 to 504 or failed connections.'}
         problem: {type: [string, 'null']}
+        failing_record: {oneOf: [{$ref: '#/components/schemas/WebhookFailingRecord'}, {type: 'null'}]}
         queue: {oneOf: [{$ref: '#/components/schemas/WorkQueue'}, {type: 'null'}]}
         secret: {type: string}
+    WebhookFailingRecord:
+      type: object
+      description: The record that the webhook has retried longest.
+      required: [partition, offset, since]
+      properties:
+        partition: {type: integer, format: int32}
+        offset: {type: integer, format: int64}
+        since: {type: string, format: date-time}
+    WebhookSkip:
+      type: object
+      required: [skipped]
+      properties:
+        skipped: {type: boolean, description: 'False if the record was already finished.'}
     WebhookRotation:
       type: object
       properties:

@@ -254,6 +254,8 @@ public final class Queues {
                                     queue.importState(
                                             command.snapshots().get(index), item.token()));
             case DELETE -> delete(key);
+            case SKIP ->
+                    change(key, Creation.NONE, queue -> queue.state().deadLetter(item.offset()));
             case REDRIVE ->
                     change(key, Creation.NONE, queue -> queue.deadLetters.redrive(item.offset()));
             case ACCEPT, RELEASE, RETURN, REJECT, RENEW -> {

@@ -53,7 +53,7 @@ public final class InboundCommand {
                 names = "--sender",
                 paramLabel = "SENDER",
                 description =
-                        "github, stripe, shopify, slack, standard (Standard Webhooks), svix, hmac (described with -c), or url (a secret in the URL). Required for a new endpoint.")
+                        "github, stripe, shopify, slack, gitlab, twilio, sendgrid, mailgun, paddle, linear, sentry, hubspot, meta, zoom, discord, microsoft-graph, event-grid, standard (Standard Webhooks), svix, hmac (described with -c), or url (a secret in the URL). Required for a new endpoint.")
         @Nullable String sender;
 
         @Option(

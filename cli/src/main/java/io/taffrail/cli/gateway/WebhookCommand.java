@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code taffrail webhook list|describe|set|rotate|test|attempts|delete}. */
+/** {@code taffrail webhook list|describe|set|rotate|test|attempts|skip|delete}. */
 @Command(name = "webhook", description = "Deliver the records of a topic to a URL.")
 public final class WebhookCommand {
 
@@ -149,6 +149,40 @@ public final class WebhookCommand {
         JsonNode attempt = target.cluster.gateway().send("POST", target.path() + "/test", null);
         print(target.output, attempt);
         return attempt.path("outcome").asString("").equals("delivered") ? 0 : 1;
+    }
+
+    @Command(
+            name = "skip",
+            description =
+                    "Move a failing record to the dead letters, from which it can be redriven.",
+            mixinStandardHelpOptions = true)
+    int skip(
+            @Mixin Target target,
+            @Parameters(
+                            index = "2",
+                            paramLabel = "PARTITION",
+                            description = "The record's partition.")
+                    int partition,
+            @Parameters(index = "3", paramLabel = "OFFSET", description = "The record's offset.")
+                    long offset)
+            throws InterruptedException {
+        JsonNode result =
+                target.cluster
+                        .gateway()
+                        .send(
+                                "POST",
+                                target.path()
+                                        + "/skip?partition="
+                                        + partition
+                                        + "&offset="
+                                        + offset,
+                                null);
+        target.output.print(
+                result,
+                result.path("skipped").asBoolean()
+                        ? "moved the record to the dead letters"
+                        : "nothing to do: the record is finished");
+        return 0;
     }
 
     @Command(

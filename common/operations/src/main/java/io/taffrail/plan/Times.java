@@ -41,7 +41,10 @@ public final class Times {
      * @throws PlanException if the text is not a duration, or is negative
      */
     public static long durationMs(String text) {
-        Long durationMs = durationOrNull(text);
+        Long durationMs = PrintedTimes.durationMs(text);
+        if (durationMs == null) {
+            durationMs = durationOrNull(text);
+        }
         if (durationMs == null) {
             throw PlanException.invalid(
                     "'%s' is not a duration. Use a number with a unit (ms, s, m, h, d or w), such as 10m or 1h30m, or ISO 8601, such as PT1H.",
@@ -57,6 +60,9 @@ public final class Times {
      */
     public static long instantMs(String text) {
         Long instantMs = instantOrNull(text);
+        if (instantMs == null && PrintedTimes.instant(text) instanceof Instant printed) {
+            instantMs = instantOrNull(printed.toString());
+        }
         if (instantMs == null) {
             throw PlanException.invalid(
                     "'%s' is not a time. Use ISO 8601, such as 2026-11-20T10:00:00Z, or epoch milliseconds.",
@@ -94,7 +100,7 @@ public final class Times {
         return durationMs;
     }
 
-    private static long unitMs(String unit) {
+    static long unitMs(String unit) {
         return switch (unit) {
             case "ms" -> 1;
             case "s" -> 1_000;

@@ -11,6 +11,7 @@ import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ClusterSettings;
@@ -154,10 +155,12 @@ public final class FeatureRules {
         if (command.level() < RulesLevels.DEAD_LETTER_CREATORS) {
             events.addAll(QueueRules.withoutCreators(image));
         }
-        if (command.level() < RulesLevels.INBOUND && !image.access().inbound().isEmpty()) {
-            return reject(
-                    "inbound endpoints are not supported below %s %d: delete them first",
-                    RULES, RulesLevels.INBOUND);
+        for (InboundEndpoint endpoint : image.access().inbound().values()) {
+            if (command.level() < endpoint.level()) {
+                return reject(
+                        "%s is not supported below %s %d: delete it first",
+                        endpoint, RULES, endpoint.level());
+            }
         }
         if (command.level() < RulesLevels.QUEUES && !image.access().webhooks().isEmpty()) {
             return reject(
@@ -213,8 +216,9 @@ public final class FeatureRules {
         if (ofSettings > 0) {
             return ofSettings;
         }
-        if (InboundRules.applyTo(command)) {
-            return RulesLevels.INBOUND;
+        short ofEndpoints = InboundRules.levelNeeded(command);
+        if (ofEndpoints > 0) {
+            return ofEndpoints;
         }
         if (BackupRules.setsAny(command, MirrorConfigs.NAMES)) {
             return RulesLevels.MIRRORS;

@@ -13,8 +13,10 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prevents concurrent changes to an inbound endpoint from overwriting each other. Gateways validate
@@ -24,10 +26,25 @@ final class InboundRules {
 
     private InboundRules() {}
 
-    static boolean applyTo(ControllerCommand command) {
-        return command instanceof ChangeAccess(ChangeInbound _)
-                || (command instanceof ImportMetadata imported
-                        && imported.events().stream().anyMatch(InboundChanged.class::isInstance));
+    /** The level that the command's endpoints need, or 0. */
+    static short levelNeeded(ControllerCommand command) {
+        return switch (command) {
+            case ChangeAccess(ChangeInbound change) -> levelOf(change.endpoint());
+            case ImportMetadata imported ->
+                    (short)
+                            imported.events().stream()
+                                    .mapToInt(event ->
+                                            event instanceof InboundChanged changed
+                                                    ? levelOf(changed.endpoint())
+                                                    : 0)
+                                    .max()
+                                    .orElse(0);
+            default -> 0;
+        };
+    }
+
+    private static short levelOf(@Nullable InboundEndpoint endpoint) {
+        return endpoint == null ? RulesLevels.INBOUND : endpoint.level();
     }
 
     static Decision<MetadataEvent, CommandReply> change(AccessImage access, ChangeInbound command) {

@@ -9,6 +9,7 @@ import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.DeletionProtection;
 import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.ScheduleConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -39,6 +40,7 @@ final class NewerSettingsRules {
                     Map.entry(TierConfigs.NEVER_COMPACTED, RulesLevels.TIER_RULES),
                     Map.entry(TierConfigs.COPY_BYTES_PER_SECOND, RulesLevels.TIER_RULES),
                     Map.entry(TierConfigs.FETCH_BYTES_PER_SECOND, RulesLevels.TIER_RULES),
+                    Map.entry(ShareConfigs.EXTENDED_RETRIES, RulesLevels.DELIVERY_NOTICES),
                     Map.entry(PassiveMode.SETTING, RulesLevels.PASSIVE_MODE));
 
     private NewerSettingsRules() {}

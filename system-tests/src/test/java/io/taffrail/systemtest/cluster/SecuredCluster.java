@@ -1,11 +1,13 @@
 package io.taffrail.systemtest.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.systemtest.Program;
 import io.taffrail.systemtest.TaffrailCommand;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -68,7 +70,7 @@ final class SecuredCluster implements AutoCloseable {
                         json("cluster invite").path("invitation").asString());
             }
             run(
-                    size > 1
+                    size > 2
                             ? "cluster rebalance --replication-factor 3 --min-insync-replicas 2"
                             : "cluster info");
         } catch (Exception | AssertionError e) {
@@ -153,6 +155,21 @@ final class SecuredCluster implements AutoCloseable {
                         "application/json");
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);
         return response.body();
+    }
+
+    /** Sends the start of a request of the administrator to the first node. */
+    Socket begin(String methodAndPath, String rest) throws IOException {
+        URI url = URI.create(first().http);
+        Socket socket =
+                http.sslContext().getSocketFactory().createSocket(url.getHost(), url.getPort());
+        socket.setSoTimeout(60_000);
+        socket.getOutputStream()
+                .write(
+                        "%s HTTP/1.1\r\nHost: %s\r\nAuthorization: %s\r\n%s"
+                                .formatted(
+                                        methodAndPath, url.getAuthority(), adminAuthorization, rest)
+                                .getBytes(UTF_8));
+        return socket;
     }
 
     /** Kills the nodes. */

@@ -3,7 +3,6 @@ package io.taffrail.systemtest.cluster;
 import static io.taffrail.systemtest.cluster.StandbyTest.awaitCurrent;
 import static io.taffrail.systemtest.cluster.StandbyTest.from;
 import static io.taffrail.systemtest.cluster.StandbyTest.soon;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +20,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Follows docs/guides/standby.md with secured nodes: a drill, a failover, the primary's return, and
@@ -47,7 +47,11 @@ class StandbyGuideTest {
                 exchange -> {
                     boolean accepts = isReceiverUp;
                     if (accepts) {
-                        delivered.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+                        delivered.add(
+                                JsonMapper.shared()
+                                        .readTree(exchange.getRequestBody())
+                                        .path("value")
+                                        .asString());
                     }
                     exchange.sendResponseHeaders(accepts ? 204 : 503, -1);
                     exchange.close();
@@ -72,9 +76,9 @@ class StandbyGuideTest {
                 assertThat(primary.call("GET", RECORDS + "?from=earliest", ""))
                         .contains("lost")
                         .doesNotContain("reminder");
-                assertThat(delivered).containsOnly("\"first\"", "\"second\"");
+                assertThat(delivered).containsOnly("first", "second");
                 primary.run("cluster mode active");
-                soon().until(() -> delivered.containsAll(List.of("\"lost\"", "\"reminder\"")));
+                soon().until(() -> delivered.containsAll(List.of("lost", "reminder")));
                 primary.close();
                 goBack(standby, rebuilt);
             }

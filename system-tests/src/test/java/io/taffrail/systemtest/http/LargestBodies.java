@@ -52,6 +52,9 @@ record LargestBodies(JsonNode api) {
 
     /** Repeats the part between « and », with its number in place of §. */
     static String expand(String template, int valuesMax) {
+        if (!template.contains("«")) {
+            return template;
+        }
         int open = template.indexOf(OPEN);
         int close = template.indexOf(CLOSE);
         String item = template.substring(open + 1, close);

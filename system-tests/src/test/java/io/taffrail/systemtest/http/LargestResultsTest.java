@@ -294,7 +294,7 @@ class LargestResultsTest {
 
     @Test
     @Tag("swarm")
-    @Tag("load")
+    @Tag("routes")
     @Tag("alone")
     void noFormatEndsTheNode() throws Exception {
         sendAll(formats());
@@ -302,7 +302,7 @@ class LargestResultsTest {
 
     @Test
     @Tag("swarm")
-    @Tag("load")
+    @Tag("routes")
     @Tag("alone")
     void noRouteCrashesTheNode() throws Exception {
         String topics =

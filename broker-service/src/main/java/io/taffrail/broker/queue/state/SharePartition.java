@@ -4,6 +4,7 @@ import io.taffrail.broker.queue.state.Acknowledgement.Type;
 import io.taffrail.broker.queue.state.Run.State;
 import io.taffrail.broker.queue.state.Snapshot.Unfinished;
 import io.taffrail.broker.storage.LeaderEpochs;
+import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.KeyHash;
@@ -398,6 +399,29 @@ public final class SharePartition {
                 finish(run, new Totals(0, isWritten ? 1 : 0, isWritten ? 0 : 1, 0));
             }
         }
+    }
+
+    /** Ends the attempts of a record at an operator's request. It never discards one. */
+    public QueueResult deadLetter(long offset) {
+        if (settings.deadLetterTopic().isEmpty()) {
+            return QueueResult.failed(
+                    ErrorCode.INVALID_REQUEST,
+                    "the record would be discarded: set %s first"
+                            .formatted(ShareConfigs.DEAD_LETTER_TOPIC));
+        }
+        if (offset < 0 || offset >= frontier) {
+            return QueueResult.failed(
+                    ErrorCode.INVALID_REQUEST,
+                    "the record at offset %d has not been tried: use an offset below %d"
+                            .formatted(offset, frontier));
+        }
+        if (!(runs.at(offset) instanceof Run run) || run.state == State.ARCHIVING) {
+            return QueueResult.UNCHANGED;
+        }
+        archive(runs.within(offset, offset).getFirst(), "the record was skipped by an operator");
+        deliveredEnd = Math.max(deliveredEnd, offset + 1);
+        hasChanged = true;
+        return QueueResult.DONE;
     }
 
     /** Makes a finished record available again, with a delivery count of 0. */

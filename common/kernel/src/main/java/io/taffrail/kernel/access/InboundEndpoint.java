@@ -1,8 +1,10 @@
 package io.taffrail.kernel.access;
 
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -31,6 +33,9 @@ public record InboundEndpoint(
      */
     public static final String FOR_STANDBY = "standby";
 
+    private static final Set<String> FIRST_SENDERS =
+            Set.of("standard", "svix", "github", "stripe", "shopify", "slack", "hmac", "url");
+
     /** Refers to the topic by name, so that the URL survives a topic that is recreated. */
     public record Id(String topic, String name) implements Comparable<Id> {
 
@@ -49,6 +54,17 @@ public record InboundEndpoint(
     public InboundEndpoint {
         settings = Map.copyOf(settings);
         secrets = List.copyOf(secrets);
+    }
+
+    /** The level from which every gateway knows its sender. */
+    public short level() {
+        return levelOf(settings);
+    }
+
+    public static short levelOf(Map<String, String> settings) {
+        return FIRST_SENDERS.contains(settings.getOrDefault("sender", "url"))
+                ? RulesLevels.INBOUND
+                : RulesLevels.DELIVERY_NOTICES;
     }
 
     public boolean isPaused() {

@@ -37,6 +37,11 @@ public final class ScheduleConfigs {
      */
     static final long DEFAULT_TOMBSTONE_MS = 86_400_000;
 
+    /**
+     * Compaction removes a delivered or cancelled value after this time, even without new records.
+     */
+    static final long ERASED_WITHIN_MS = 86_400_000;
+
     /** The overrides of a new schedule. */
     public static final Map<String, String> DEFAULTS =
             Map.of(

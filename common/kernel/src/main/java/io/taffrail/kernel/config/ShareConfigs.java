@@ -28,6 +28,7 @@ public final class ShareConfigs {
     public static final String RETRY_BACKOFF_MAX_MS = "share.retry.backoff.max.ms";
     public static final String DELIVERY_DELAY_MS = "share.delivery.delay.ms";
     public static final String ORDERING = "share.ordering";
+    public static final String EXTENDED_RETRIES = "share.retry.extended.enable";
     public static final String PAUSED = "share.paused";
     public static final String MAX_WAITING_RECORDS = "share.partition.max.waiting.records";
     public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
@@ -236,6 +237,12 @@ public final class ShareConfigs {
                         "none",
                         oneOf("none", "key"),
                         "With key, a record is delivered only after all earlier records of its key are finished. A change releases all locks.")
+                .with(
+                        EXTENDED_RETRIES,
+                        BOOLEAN,
+                        true,
+                        any(),
+                        "Whether a webhook with the default limits retries a 5xx or a timeout for a day. Choosing a limit of 10 attempts through the HTTP API sets it to false.")
                 .with(
                         PAUSED,
                         BOOLEAN,

@@ -52,6 +52,7 @@ public final class StateTopicConfigs {
                     TopicConfigs.MAX_MESSAGE_BYTES, Integer.toString(8 << 20));
 
     private static final String LOSES_STATE = "state could be lost";
+    private static final String KEEPS_VALUES = "delivered values could stay readable";
     private static final String REJECTS_WRITES = "the cluster's own writes could be rejected";
 
     private static final Map<String, Requirement> COMPACTED =
@@ -81,20 +82,25 @@ public final class StateTopicConfigs {
             requirements(
                     Map.of(
                             TopicConfigs.CLEANUP_POLICY,
-                                    new Requirement(
-                                            Kind.EXACTLY,
-                                            "compact",
-                                            "pending records could be lost"),
+                            new Requirement(
+                                    Kind.EXACTLY, "compact", "pending records could be lost"),
                             TopicConfigs.DELETE_RETENTION_MS,
-                                    new Requirement(
-                                            Kind.AT_LEAST,
-                                            Long.toString(ScheduleConfigs.TOMBSTONE_MS),
-                                            "a gateway could miss a deletion"),
+                            new Requirement(
+                                    Kind.AT_LEAST,
+                                    Long.toString(ScheduleConfigs.TOMBSTONE_MS),
+                                    "a gateway could miss a deletion"),
+                            TopicConfigs.MAX_COMPACTION_LAG_MS,
+                            new Requirement(
+                                    Kind.UNLESS_OVERRIDDEN,
+                                    Long.toString(ScheduleConfigs.ERASED_WITHIN_MS),
+                                    KEEPS_VALUES),
+                            TopicConfigs.MIN_COMPACTION_LAG_MS,
+                            new Requirement(Kind.UNLESS_OVERRIDDEN, "0", KEEPS_VALUES),
                             TopicConfigs.MESSAGE_TIMESTAMP_TYPE,
-                                    new Requirement(
-                                            Kind.EXACTLY,
-                                            "CreateTime",
-                                            "generated ids depend on the timestamp")));
+                            new Requirement(
+                                    Kind.EXACTLY,
+                                    "CreateTime",
+                                    "generated ids depend on the timestamp")));
 
     private StateTopicConfigs() {}
 

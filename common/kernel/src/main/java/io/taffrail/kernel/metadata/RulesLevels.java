@@ -142,6 +142,12 @@ public record RulesLevels(short min, short max) {
     /** From this level on, mirrors mark the copies of consumer groups and the topics of drills. */
     public static final short DRILLS = 10;
 
+    /**
+     * From this level on, inbound endpoints know more senders, gateways share their notices, and a
+     * webhook can skip a record or have a chosen limit of 10 attempts.
+     */
+    public static final short DELIVERY_NOTICES = 10;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

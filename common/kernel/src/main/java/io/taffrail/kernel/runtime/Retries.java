@@ -13,7 +13,10 @@ import io.taffrail.kernel.config.ShareConfigs;
  */
 public record Retries(long backoffMs, long backoffMsMax, int attemptsMax, int extendedAttemptsMax) {
 
-    /** Stored with every new webhook, so these values count as no choice of its owner. */
+    /**
+     * Stored with every new webhook, so these values are no choice of its owner, unless {@link
+     * ShareConfigs#EXTENDED_RETRIES} says so.
+     */
     public static final Retries WEBHOOK_DEFAULTS = new Retries(5_000, 3_600_000, 10);
 
     private static final long EXTENDED_MS = 24 * 3_600_000;
@@ -34,7 +37,11 @@ public record Retries(long backoffMs, long backoffMsMax, int attemptsMax, int ex
                                 ShareConfigs.value(
                                         configs, group, ShareConfigs.RETRY_BACKOFF_MAX_MS)),
                         ShareConfigs.value(configs, group, ShareConfigs.DELIVERY_LIMIT));
-        return group.startsWith(Webhook.Id.GROUP_PREFIX) ? stored.forWebhook() : stored;
+        return group.startsWith(Webhook.Id.GROUP_PREFIX)
+                        && Boolean.parseBoolean(
+                                ShareConfigs.value(configs, group, ShareConfigs.EXTENDED_RETRIES))
+                ? stored.forWebhook()
+                : stored;
     }
 
     /** Extends the attempts to a day, unless either limit differs from its default. */

@@ -182,6 +182,7 @@ final class ApiRules {
                                         code, Errors.CLUSTER_AUTHORIZATION_FAILED.message())));
 
         rules.put(ApiCatalog.END_OFFSETS, clusterOrClose(CLUSTER_ACTION));
+        rules.put(ApiCatalog.GATEWAY_NOTICES, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.QUEUE_COMMAND, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.QUEUE_STATE, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.REPORT_REPLICAS, clusterOrClose(CLUSTER_ACTION));

@@ -24,6 +24,12 @@ public record TransactionMarker(boolean isCommit, int coordinatorEpoch) {
     private static final short COMMIT = 1;
     private static final int BATCH_BYTES_MAX = 256;
 
+    /** Whether the record of a control batch commits its transaction. */
+    public static boolean commits(BatchReader control) {
+        return control.keyLength() >= 2 * Short.BYTES
+                && control.window().getShort(control.keyPosition() + Short.BYTES) == COMMIT;
+    }
+
     /** The batch that a leader appends. */
     public ByteBuffer batch(long producerId, short producerEpoch, long nowMs) {
         return batch(producerId, producerEpoch, nowMs, 0);

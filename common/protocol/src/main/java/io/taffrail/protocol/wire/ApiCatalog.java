@@ -28,6 +28,9 @@ public final class ApiCatalog {
     /** What has used a broker's disks. */
     public static final short DISK_ACTIVITIES = 20_023;
 
+    /** The problems that only one gateway can observe. */
+    public static final short GATEWAY_NOTICES = 20_024;
+
     /** Entries of the cluster's history, from a controller. */
     public static final short HISTORY = 20_002;
 
@@ -137,6 +140,12 @@ public final class ApiCatalog {
                 "DiskActivities",
                 DiskActivitiesRequest.class,
                 DiskActivitiesResponse.class);
+        add(
+                apis,
+                GATEWAY_NOTICES,
+                "GatewayNotices",
+                GatewayNoticesRequest.class,
+                GatewayNoticesResponse.class);
         add(apis, HISTORY, "History", HistoryRequest.class, HistoryResponse.class);
         add(
                 apis,

@@ -53,7 +53,9 @@ public record QueueCommand(
          * Replaces the state in a mirrored topic with a snapshot, unless one with a higher token
          * has been imported.
          */
-        IMPORT
+        IMPORT,
+        /** Rejects the unfinished record at the item's offset, whoever holds it. From level 10. */
+        SKIP
     }
 
     /**

@@ -101,6 +101,11 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
                 case "key" -> key = data(fields, schemas);
                 case "value" -> value = data(fields, schemas);
                 case "headers" -> headers = headers(fields, object);
+                case "deliver_after", "deliver_at", "deliver_id" ->
+                        throw new Malformed(
+                                "This API does not support "
+                                        + fields.name()
+                                        + ". Use POST /topics/{topic}/records.");
                 case "partition_id" -> partition = partition(fields);
                 case "timestamp" -> timestampMs = timestamp(fields);
                 case "id" -> {} // The id belongs to a batch entry.

@@ -1,7 +1,10 @@
 package io.taffrail.gateway.app;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.taffrail.gateway.alerts.ClusterNotices;
 import io.taffrail.gateway.alerts.LagThresholds;
+import io.taffrail.gateway.alerts.LocalNotices;
 import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.app.RecordsConfiguration.EndpointSchemas;
 import io.taffrail.gateway.body.BodyReader;
@@ -48,8 +51,11 @@ import io.taffrail.gateway.mirror.MirrorSeries;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.rest.inbound.InboundIndex;
 import io.taffrail.gateway.rest.inbound.InboundServices;
+import io.taffrail.gateway.rest.write.AbandonedUploads;
 import io.taffrail.gateway.search.Searches;
+import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.gateway.ws.SocketUpgrades;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
@@ -87,7 +93,45 @@ class DashboardViewsConfiguration {
     private static final int SCANS_SMALL_BYTES = 256 * 1024;
 
     @Bean
+    LocalNotices localNotices() {
+        return new LocalNotices();
+    }
+
+    @Bean
+    ClusterNotices clusterNotices(
+            GatewayProperties properties,
+            LocalNotices local,
+            InboundIndex inbound,
+            WebhookWorkers webhooks,
+            AbandonedUploads uploads,
+            ClusterMetadata cluster,
+            BrokerProbe probe,
+            GatewayTime time,
+            MeterRegistry meters) {
+        local.add(() -> inbound.notices(time.clock().nowMs()));
+        local.add(webhooks::notices);
+        local.add(uploads::notices);
+        var notices =
+                new ClusterNotices(
+                        properties.nodeId(), local, cluster::image, probe::notices, time.clock());
+        for (String type : ClusterNotices.TYPES) {
+            Gauge.builder(
+                            "taffrail.delivery.problems",
+                            () ->
+                                    notices.observe().present().stream()
+                                            .filter(each -> each.type().equals(type))
+                                            .count())
+                    .description(
+                            "The cluster's problems with inbound endpoints, webhooks and uploads")
+                    .tag("type", type)
+                    .register(meters);
+        }
+        return notices;
+    }
+
+    @Bean
     OtherProblems otherProblems(
+            ClusterNotices notices,
             AlertProperties settings,
             ClusterMetadata metadata,
             QueueServices services,
@@ -99,7 +143,10 @@ class DashboardViewsConfiguration {
         Supplier<LagThresholds> thresholds = () -> atStart.in(metadata.image());
         NodeCertificates certificates = nodes.getIfAvailable();
         Supplier<Observation> endpoints =
-                () -> ConnectorAlerts.of(connect.all()).and(InboundAlerts.of(inbound.blocked()));
+                () ->
+                        ConnectorAlerts.of(connect.all())
+                                .and(InboundAlerts.of(inbound.blocked()))
+                                .and(notices.observe());
         Supplier<Observation> probed =
                 certificates == null
                         ? endpoints

@@ -3,6 +3,7 @@ package io.taffrail.gateway.app;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.admin.RepairWatch;
+import io.taffrail.gateway.alerts.LocalNotices;
 import io.taffrail.gateway.api.GatewayListener;
 import io.taffrail.gateway.clusterclient.BrokerProbe;
 import io.taffrail.gateway.clusterclient.ClusterAdmin;
@@ -186,6 +187,7 @@ public class GatewayConfiguration {
             GroupCoordinator groups,
             TransactionCoordinator transactions,
             IdempotencyPartitions idempotencyKeys,
+            LocalNotices notices,
             ObjectProvider<SharedListener> inThisProcess,
             MeterRegistry meters,
             Environment environment,
@@ -203,6 +205,7 @@ public class GatewayConfiguration {
                         cluster::createInternalTopic,
                         Clock.system()));
         coordinators.add(new KeyedWriteHandler(idempotencyKeys));
+        coordinators.add(notices);
         return new GatewayListener(
                 properties.kafkaListener(boundHost(environment)),
                 coordinators,

@@ -49,6 +49,7 @@ class InboundConfiguration {
                 properties.nodeId(),
                 metadata,
                 new Accounts(metadata, ports),
+                ports,
                 pipeline,
                 permissions,
                 authentication::unauthenticated,
@@ -64,8 +65,10 @@ class InboundConfiguration {
     }
 
     @Bean
-    InboundIndex inboundIndex(ClusterMetadata metadata, StrangerLimits limits) {
-        return new InboundIndex(metadata, limits);
+    InboundIndex inboundIndex(ClusterMetadata metadata, StrangerLimits limits, GatewayTime time) {
+        var index = new InboundIndex(metadata, limits);
+        metadata.listen(_ -> index.follow(time.clock().nowMs()));
+        return index;
     }
 
     @Bean

@@ -35,6 +35,7 @@ import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.schedule.ScheduleEndpoint;
 import io.taffrail.gateway.rest.v2.ConsumersServlet;
 import io.taffrail.gateway.rest.webhook.WebhookEndpoint;
+import io.taffrail.gateway.rest.write.AbandonedUploads;
 import io.taffrail.gateway.rest.write.KeyedSender;
 import io.taffrail.gateway.rest.write.WritePipeline;
 import io.taffrail.gateway.schema.KnownSchemas;
@@ -136,7 +137,19 @@ class RecordsConfiguration {
     record RecordsIn(Counter counter) {}
 
     @Bean
+    AbandonedUploads abandonedUploads(GatewayTime time, MeterRegistry meters) {
+        return new AbandonedUploads(
+                time.clock(),
+                Counter.builder("taffrail.http.uploads.abandoned")
+                                .description(
+                                        "Uploads that a client left after an early status that it had not requested")
+                                .register(meters)
+                        ::increment);
+    }
+
+    @Bean
     WritePipeline writePipeline(
+            AbandonedUploads abandoned,
             TopicDirectory topics,
             BatchingProducer producer,
             AtomicWriteValidator admission,
@@ -155,6 +168,7 @@ class RecordsConfiguration {
                 bodies,
                 streams,
                 properties.uploadResults(),
+                abandoned,
                 recordsIn.counter()::increment);
     }
 

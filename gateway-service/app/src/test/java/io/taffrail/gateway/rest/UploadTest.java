@@ -110,7 +110,7 @@ class UploadTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"2,''", "1,&results=end"})
+    @CsvSource({"0,''", "2,''", "1,&results=end"})
     void anUploadThatPausesGetsItsStatusAtItsEnd(int before, String query) throws Exception {
         try (var upload = new Connection(query)) {
             upload.send(REJECTED.repeat(before));
@@ -146,6 +146,23 @@ class UploadTest {
                     .startsWith("HTTP/1.1 200")
                     .contains("\"error_code\":404")
                     .endsWith(LAST_CHUNK);
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void aPauseWithinALineStartsNoResponse() throws Exception {
+        try (var first = new Connection("");
+                var second = new Connection("")) {
+            first.send("{");
+            second.send(STORED + "{");
+
+            await().during(Duration.ofSeconds(4))
+                    .untilAsserted(() ->
+                            assertThat(
+                                            first.socket.getInputStream().available()
+                                                    + second.socket.getInputStream().available())
+                                    .isZero());
         }
     }
 

@@ -5,6 +5,7 @@ import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
 import io.taffrail.protocol.wire.BrokerTieringResponse;
 import io.taffrail.protocol.wire.DiskActivitiesResponse;
+import io.taffrail.protocol.wire.GatewayNoticesResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
 import io.taffrail.protocol.wire.RejectedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
@@ -55,6 +56,9 @@ public interface BrokerProbe {
 
     /** What has used the broker's disks. Older brokers do not support this request. */
     CompletableFuture<CallResult<DiskActivitiesResponse>> diskActivities(int brokerId);
+
+    /** Queries a gateway in the same way. Requires level 10. */
+    CompletableFuture<CallResult<GatewayNoticesResponse>> notices(int gatewayId);
 
     /** Counts, lists, adopts or removes stray logs. A broker of an older release reports none. */
     CompletableFuture<CallResult<StrayLogsResponse>> strays(int brokerId, StrayLogsRequest request);

@@ -37,6 +37,11 @@ public final class LogFollower {
     public interface Listener {
         void onRecord(BatchReader record) throws CorruptBatchException;
 
+        /** Whether {@link #onRecord} also receives transaction markers. */
+        default boolean readsMarkers() {
+            return false;
+        }
+
         /** The position has advanced. */
         default void onProgress() {}
 
@@ -132,13 +137,15 @@ public final class LogFollower {
         private void deliver(Read.Records records) {
             failures = 0;
             try {
-                records.forEach(record -> {
-                    if (record.offset() >= position) {
-                        listener.onRecord(record);
-                        position = record.offset() + 1;
-                    }
-                    return !isClosed;
-                });
+                records.forEach(
+                        listener.readsMarkers(),
+                        record -> {
+                            if (record.offset() >= position) {
+                                listener.onRecord(record);
+                                position = record.offset() + 1;
+                            }
+                            return !isClosed;
+                        });
             } catch (CorruptBatchException e) {
                 retry(Read.corrupt(e), 1, this::read);
                 return;

@@ -27,6 +27,13 @@ public sealed interface Read {
 
         /** Visits the records of the range in order, until the visitor returns false. */
         public void forEach(Visitor visitor) throws CorruptBatchException {
+            forEach(false, visitor);
+        }
+
+        /**
+         * @param withMarkers whether it also visits the records of control batches
+         */
+        void forEach(boolean withMarkers, Visitor visitor) throws CorruptBatchException {
             ByteBuffer bytes = fetched.batches();
             var header = new BatchHeader();
             try (var batch = newReader()) {
@@ -37,7 +44,7 @@ public sealed interface Read {
                         throw new CorruptBatchException(
                                 header + " of " + partition + " does not match its checksum");
                     }
-                    if (header.isControl() || header.lastOffset() < fromOffset) {
+                    if ((header.isControl() && !withMarkers) || header.lastOffset() < fromOffset) {
                         continue;
                     }
                     batch.open(bytes, at);

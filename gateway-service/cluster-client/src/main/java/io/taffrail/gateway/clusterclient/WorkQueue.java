@@ -84,6 +84,11 @@ public interface WorkQueue {
             List<String> receipts, Action action, long millis, @Nullable String reason);
 
     /**
+     * Moves an unfinished record to the dead letters without its receipt. False if it was finished.
+     */
+    CompletableFuture<CallResult<Boolean>> skip(int partition, long offset);
+
+    /**
      * One result for each partition. GROUP_ID_NOT_FOUND means that the group has not started there.
      */
     CompletableFuture<CallResult<List<QueueResult>>> counts();

@@ -34,6 +34,9 @@ public final class Dispatcher {
         void send(Message message, Consumer<Attempt> onResult);
 
         void settle(Job job, Settlement verdict, @Nullable String reason);
+
+        /** Reports the result of a request, before its record is settled. */
+        default void onAttempt(WebhookDelivery delivery, Attempt attempt, boolean isLast) {}
     }
 
     private final DeliveryPolicy policy;
@@ -149,6 +152,7 @@ public final class Dispatcher {
         Settlement verdict = policy.finish(request, attempt, ports.retries(), ports.nowMs());
         boolean isDelivered = attempt.outcome() == AttemptOutcome.DELIVERED;
         boolean isRejected = verdict.action() == Action.REJECT;
+        ports.onAttempt(delivery, attempt, isDelivered || isRejected);
         settle(delivery, verdict, isRejected ? attempt.problem() : null);
         hasFailedSlowly = !isDelivered && attempt.durationNs() >= SLOW_NS;
     }

@@ -2,9 +2,13 @@ package io.taffrail.gateway.filter;
 
 import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.JsonText;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +90,50 @@ public final class FieldSource {
         return json[start] == '"'
                 ? JsonText.contentOf(json, start, end)
                 : Arrays.copyOfRange(json, start, end);
+    }
+
+    /** The JSON without the value at this pointer. The result need not be valid JSON. */
+    public byte[] without(byte[] json) {
+        int start = finder == null ? JsonPointer.NOT_FOUND : finder.find(json, 0, json.length);
+        if (start == JsonPointer.NOT_FOUND) {
+            return json;
+        }
+        int end = JsonScanner.endOfValue(json, start, json.length);
+        return ByteBuffer.allocate(json.length - (end - start))
+                .put(json, 0, start)
+                .put(json, end, json.length - end)
+                .array();
+    }
+
+    /**
+     * The elements of an array, copied one at a time; none if there is no array.
+     *
+     * @param pointer valid, or empty for the whole JSON
+     */
+    public static Stream<byte[]> elements(String pointer, byte[] json) {
+        int start =
+                pointer.isEmpty()
+                        ? JsonScanner.skipSpace(json, 0, json.length)
+                        : Objects.requireNonNull(JsonPointer.parse(pointer))
+                                .finder()
+                                .find(json, 0, json.length);
+        if (start == JsonPointer.NOT_FOUND || json[start] != '[') {
+            return Stream.empty();
+        }
+        return IntStream.iterate(
+                        JsonScanner.skipSpace(json, start + 1, json.length),
+                        at -> json[at] != ']',
+                        at -> nextElement(json, at))
+                .mapToObj(at ->
+                        Arrays.copyOfRange(
+                                json, at, JsonScanner.endOfValue(json, at, json.length)));
+    }
+
+    private static int nextElement(byte[] json, int start) {
+        int after =
+                JsonScanner.skipSpace(
+                        json, JsonScanner.endOfValue(json, start, json.length), json.length);
+        return json[after] == ',' ? JsonScanner.skipSpace(json, after + 1, json.length) : after;
     }
 
     @Override

@@ -45,6 +45,11 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         CONNECT_UNREACHABLE("warn"),
         CONNECTOR_FAILED("warn"),
         INBOUND_BLOCKED("warn"),
+        INBOUND_REJECTED("warn"),
+        INBOUND_UNVERIFIED("warn"),
+        WEBHOOK_BLOCKED("warn"),
+        WEBHOOK_FAILING("warn"),
+        UPLOAD_ABANDONED("warn"),
         SCHEDULE_FULL("warn"),
         SCHEDULE_LATE("warn"),
         SCHEDULE_FAILED("warn"),
@@ -97,8 +102,9 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         String page =
                 switch (impact) {
                     case GROUP_LAG -> "group";
-                    case QUEUE_PROBLEM, QUEUE_LAG -> "queues";
-                    case INBOUND_BLOCKED -> "inbound";
+                    case UPLOAD_ABANDONED -> "topic";
+                    case QUEUE_PROBLEM, QUEUE_LAG, WEBHOOK_BLOCKED, WEBHOOK_FAILING -> "queues";
+                    case INBOUND_BLOCKED, INBOUND_REJECTED, INBOUND_UNVERIFIED -> "inbound";
                     case CERTIFICATE_EXPIRES -> "brokers";
                     case MIRROR_STOPPED, MIRROR_PROBLEM, MIRROR_LAG -> "mirror";
                     default -> "connectors";

@@ -21,6 +21,7 @@ class DiagnosesPageTest {
                     "system-tests/src/test",
                     "faults/src/main",
                     "gateway-service/app/src/test",
+                    "gateway-service/records-api/src/test",
                     "gateway-service/dashboard/src/test");
 
     private record Row(

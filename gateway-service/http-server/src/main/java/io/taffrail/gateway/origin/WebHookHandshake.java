@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  */
 final class WebHookHandshake {
 
-    private static final Pattern RECORDS_PATH = Pattern.compile("/topics/[^/]+/records/?");
+    private static final Pattern RECORDS_PATH =
+            Pattern.compile("(/topics/[^/]+/records|/inbound/[^/]+)/?");
     private static final Pattern RATE = Pattern.compile("0*[1-9][0-9]*");
 
     private WebHookHandshake() {}

@@ -6,8 +6,10 @@ import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.produce.RecordEnvelope.Malformed;
 import io.taffrail.plan.PlanException;
+import io.taffrail.plan.PrintedTimes;
 import io.taffrail.plan.Times;
 import io.taffrail.protocol.records.ScheduledRecord;
+import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +100,10 @@ public record Delay(
 
     private static long timeMs(String name, String text) throws Malformed {
         long timeMs = ScheduledRecord.parseTime(text);
+        if (timeMs == ScheduledRecord.NO_TIME
+                && PrintedTimes.instant(text) instanceof Instant printed) {
+            timeMs = ScheduledRecord.parseTime(printed.toString());
+        }
         if (timeMs == ScheduledRecord.NO_TIME) {
             throw new Malformed(
                     name + " '" + text + "' is not a valid time: " + ScheduledRecord.TIME_ADVICE);

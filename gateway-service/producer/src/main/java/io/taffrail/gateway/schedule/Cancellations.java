@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * The requests to cancel records of one schedule. The log decides each of them, with the first
@@ -43,20 +44,18 @@ final class Cancellations {
         }
     }
 
-    boolean isEmpty() {
-        return waiting.isEmpty();
-    }
-
     /** The requests for the next transaction. They keep waiting. */
-    List<Request> next() {
+    List<Request> next(Predicate<KeyHash> isUndecided) {
         List<Request> group = new ArrayList<>();
         long bytes = 0;
         for (Request request : waiting.values()) {
             if (bytes >= GROUP_BYTES_MAX) {
                 break;
             }
-            bytes += request.id().length + TOMBSTONE_OVERHEAD_BYTES;
-            group.add(request);
+            if (!isUndecided.test(request.key())) {
+                bytes += request.id().length + TOMBSTONE_OVERHEAD_BYTES;
+                group.add(request);
+            }
         }
         return group;
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -149,11 +150,19 @@ final class DueIndex {
         });
     }
 
+    /** In no particular order. */
+    void forEach(Consumer<Entry> action) {
+        table.forEach((high, low, offset, rank) ->
+                action.accept(Entry.of(rank, offset, new KeyHash(high, low))));
+    }
+
     /** The earliest waiting record, or null. */
     @Nullable Entry first() {
         if (next.isEmpty() && horizon != null) {
             boolean isAll = count(State.WAITING) <= nextMax();
-            next.addAll(after(Entry.before(State.WAITING), nextMax()));
+            after(Entry.before(State.WAITING), nextMax()).stream()
+                    .filter(entry -> entry.state() == State.WAITING)
+                    .forEach(next::add);
             horizon = isAll ? null : next.last();
         }
         return next.isEmpty() ? null : next.first();

@@ -18,7 +18,9 @@ public record Entry(State state, long dueMs, long offset, KeyHash key)
         FAILED,
         /** Its partition is unavailable. */
         HELD,
-        WAITING
+        WAITING,
+        /** It is due, but an open transaction replaces it. */
+        REPLACED
     }
 
     private static final int STATE_SHIFT = 56;

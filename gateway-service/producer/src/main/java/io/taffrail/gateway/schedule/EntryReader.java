@@ -36,10 +36,13 @@ final class EntryReader {
 
     private static final int GUESSED_RECORD_BYTES = 256;
 
+    static final Cache NO_CACHE = _ -> null;
+
     private final PartitionReader reader;
     private final Loop loop;
     private final TopicPartition partition;
     private final List<Entry> entries;
+    private final Cache cache;
     private final Consumer<CallResult<Result>> onEnd;
 
     /** Indexes of the entries, in the order of their offsets. */
@@ -59,16 +62,41 @@ final class EntryReader {
      */
     record Result(List<Loaded> records, List<Entry> gone, List<Entry> unread) {}
 
+    /** A record with what it adds to a transaction. */
+    record Sized(Loaded loaded, int bytes) {
+        static Sized of(Entry entry, BatchReader stored) throws CorruptBatchException {
+            int bytes = stored.length() + RECORD_OVERHEAD_BYTES;
+            try {
+                ScheduledRecord record = ScheduledRecord.read(stored);
+                return new Sized(new Loaded(entry, record.id(), record, null), bytes);
+            } catch (ScheduledRecord.Invalid e) {
+                byte[] id = new byte[stored.keyLength()];
+                stored.window().get(stored.keyPosition(), id);
+                return new Sized(
+                        new Loaded(entry, id, null, "the record " + e.getMessage()), bytes);
+            }
+        }
+    }
+
+    /** Receives the other records of the batches that are read, and can spare a later read. */
+    interface Cache {
+        @Nullable Sized take(Entry entry);
+
+        default void offer(BatchReader record) throws CorruptBatchException {}
+    }
+
     private EntryReader(
             PartitionReader reader,
             Loop loop,
             TopicPartition partition,
             List<Entry> entries,
+            Cache cache,
             Consumer<CallResult<Result>> onEnd) {
         this.reader = reader;
         this.loop = loop;
         this.partition = partition;
         this.entries = entries;
+        this.cache = cache;
         this.onEnd = onEnd;
         this.byOffset =
                 IntStream.range(0, entries.size())
@@ -87,9 +115,11 @@ final class EntryReader {
             Loop loop,
             TopicPartition partition,
             List<Entry> entries,
+            Cache cache,
             Consumer<CallResult<Result>> onEnd) {
         // The index has only committed offsets.
-        new EntryReader(reader.of(Isolation.UNCOMMITTED), loop, partition, entries, onEnd).fetch();
+        new EntryReader(reader.of(Isolation.UNCOMMITTED), loop, partition, entries, cache, onEnd)
+                .fetch();
     }
 
     /** The next entry to read, or null. */
@@ -102,6 +132,10 @@ final class EntryReader {
 
     private void fetch() {
         Entry first = wanted();
+        while (first != null && cache.take(first) instanceof Sized known) {
+            keep(known);
+            first = wanted();
+        }
         if (first == null) {
             List<Loaded> records =
                     Arrays.stream(loaded, 0, limit).flatMap(Stream::ofNullable).toList();
@@ -154,10 +188,13 @@ final class EntryReader {
                                     && KeyHash.of(record).equals(entry.key())
                                     && Math.max(0, ScheduledRecord.dueMs(record)) == entry.dueMs();
                     if (isSameLog[0]) {
-                        keep(entry, record);
+                        cache.take(entry);
+                        keep(Sized.of(entry, record));
                     }
+                } else {
+                    cache.offer(record);
                 }
-                return isSameLog[0] && wanted() != null;
+                return isSameLog[0];
             });
         } catch (CorruptBatchException e) {
             return Read.corrupt(e);
@@ -182,17 +219,10 @@ final class EntryReader {
         return entry;
     }
 
-    private void keep(Entry entry, BatchReader stored) throws CorruptBatchException {
+    private void keep(Sized record) {
         int at = byOffset[done++];
-        try {
-            ScheduledRecord record = ScheduledRecord.read(stored);
-            loaded[at] = new Loaded(entry, record.id(), record, null);
-        } catch (ScheduledRecord.Invalid e) {
-            byte[] id = new byte[stored.keyLength()];
-            stored.window().get(stored.keyPosition(), id);
-            loaded[at] = new Loaded(entry, id, null, "the record " + e.getMessage());
-        }
-        sizes[at] = stored.length() + RECORD_OVERHEAD_BYTES;
+        loaded[at] = record.loaded();
+        sizes[at] = record.bytes();
         bytes += sizes[at];
         while (bytes > BYTES_MAX && limit > 1) {
             limit--;

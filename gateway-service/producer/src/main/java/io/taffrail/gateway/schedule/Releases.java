@@ -2,7 +2,9 @@ package io.taffrail.gateway.schedule;
 
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.produce.SchemaRequirements;
 import io.taffrail.gateway.schedule.Entry.State;
+import io.taffrail.gateway.schema.SchemaRequirement;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.ClaimingProducer;
 import io.taffrail.gateway.transaction.ClaimingProducer.Failure;
@@ -12,14 +14,16 @@ import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.records.ScheduledRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +44,7 @@ final class Releases {
 
     private static final long HELD_POLL_MS = 100;
 
-    /** How long a transaction waits for an earlier one of another producer. */
+    /** How long a transaction waits until the index has the records before its own. */
     private static final long CLAIM_WAIT_MS = 2_000;
 
     /** After a much longer pause, compaction could have removed a record and its tombstone. */
@@ -55,7 +59,7 @@ final class Releases {
     private static final Rejection BEHIND =
             new Rejection(
                     ErrorCode.REQUEST_TIMED_OUT,
-                    "the schedule cannot be read to its end: check that its partition has a leader, and end the open transactions that write to it");
+                    "the schedule cannot be read to its end: check that its partition has a leader");
 
     private final SchedulePorts ports;
     private final TopicImage schedule;
@@ -65,6 +69,7 @@ final class Releases {
     private final ScheduleLog log;
     private final Cancellations cancellations;
     private final Turns turns;
+    private final ReadAhead ahead;
     private final Consumer<String> onBroken;
     private final ClaimingProducer producer;
     private final TargetPartitions targets;
@@ -76,8 +81,11 @@ final class Releases {
     /** Whether the index shows the outcome of the last transaction, or of the previous owner's. */
     private boolean isCaughtUp;
 
-    /** Cancellations, due records and retries take turns. */
-    private int round;
+    /** In the order of their next turns. */
+    private final List<Work> order = new ArrayList<>(List.of(Work.values()));
+
+    /** Where this owner's last transaction began. */
+    private long claimedOffset = -1;
 
     /** After a conflict, records from this offset wait, so that a busy id starves no other. */
     private long settledOffset = Long.MAX_VALUE;
@@ -87,6 +95,12 @@ final class Releases {
     private Loop.@Nullable Timer wakeUp;
     private int failures;
     private @Nullable String problem;
+
+    private enum Work {
+        DUE,
+        RETRIES,
+        CANCELLATIONS
+    }
 
     /**
      * @param onBroken receives the reason why the index has to be rebuilt
@@ -98,7 +112,9 @@ final class Releases {
             ScheduleLog log,
             Cancellations cancellations,
             Turns turns,
+            ReadAhead ahead,
             Consumer<String> onBroken) {
+        this.ahead = ahead;
         this.ports = ports;
         this.schedule = schedule;
         this.topic = ScheduleTopics.targetOf(schedule.name());
@@ -173,10 +189,14 @@ final class Releases {
         isBusy = true;
         log.awaitEnd(
                 CATCH_UP_MS,
-                isReached -> {
-                    isCaughtUp = isReached;
-                    endStep(isReached ? null : BEHIND);
-                });
+                isReached ->
+                        log.awaitDecision(
+                                () -> !log.open().hasBegun(offset -> offset == claimedOffset),
+                                CATCH_UP_MS,
+                                isDecided -> {
+                                    isCaughtUp = isReached && isDecided;
+                                    endStep(isCaughtUp ? null : BEHIND);
+                                }));
     }
 
     private void endStep(@Nullable Rejection failure) {
@@ -195,23 +215,31 @@ final class Releases {
             index.releaseHeld();
         }
         Entry first = mayRelease ? index.first() : null;
-        long untilDueMs = first == null ? POLL_MS : first.dueMs() - ports.clock().nowMs();
-        for (int i = 0; i < 3; i++) {
-            round = (round + 1) % 3;
-            if (round == 0 && !cancellations.isEmpty()) {
-                cancel(cancellations.next());
+        // The end of a transaction wakes it, if that may release or cancel the first record.
+        long untilDueMs =
+                first == null || isBeingRemoved(first.key())
+                        ? POLL_MS
+                        : first.dueMs() - ports.clock().nowMs();
+        List<Cancellations.Request> requests = cancellations.next(this::isBeingRemoved);
+        for (Work work : List.copyOf(order)) {
+            Collections.rotate(order, -1);
+            if (work == Work.CANCELLATIONS && !requests.isEmpty()) {
+                cancel(requests);
                 return;
             }
-            if ((round == 1 && untilDueMs <= 0)
-                    || (round == 2 && mayRelease && retries.isDue(stopwatchMs()))) {
-                boolean isRetry = round == 2;
+            if ((work == Work.DUE && untilDueMs <= 0)
+                    || (work == Work.RETRIES && mayRelease && retries.isDue(stopwatchMs()))) {
                 isBusy = true;
-                turns.begin(() -> read(isRetry));
+                turns.begin(() -> read(work == Work.RETRIES));
                 return;
             }
         }
         problem = null;
         wakeIn(Math.min(untilDueMs, targets.isHolding() ? HELD_POLL_MS : POLL_MS));
+    }
+
+    private boolean isBeingRemoved(KeyHash key) {
+        return log.open().haveRemoved(key, Long.MAX_VALUE);
     }
 
     private void wakeIn(long delayMs) {
@@ -248,9 +276,13 @@ final class Releases {
         var claim =
                 new Tombstones(
                         tombstones,
-                        () ->
+                        offset ->
                                 group.stream()
-                                        .allMatch(request -> index.find(request.key()) != null));
+                                        .allMatch(request ->
+                                                index.find(request.key()) != null
+                                                        && !log.open()
+                                                                .haveRemoved(
+                                                                        request.key(), offset)));
         producer.run(claim, new AtomicWrite(List.of(), Map.of()), this::endTransaction);
     }
 
@@ -262,6 +294,7 @@ final class Releases {
                 ports.loop(),
                 partition,
                 entries,
+                ahead.of(schedule.id(), ports.clock().now()),
                 result ->
                         result.accept(
                                 read -> {
@@ -295,7 +328,11 @@ final class Releases {
     }
 
     private List<Entry> due() {
-        List<Entry> due = index.due(ports.clock().nowMs(), GROUP_RECORDS_MAX);
+        // A former owner's transaction can still abort, and no record may overtake its records.
+        List<Entry> due =
+                index.due(ports.clock().nowMs(), GROUP_RECORDS_MAX).stream()
+                        .takeWhile(entry -> !isBeingRemoved(entry.key()))
+                        .toList();
         List<Entry> settled = due.stream().filter(entry -> entry.offset() < settledOffset).toList();
         return settled.isEmpty() ? due : settled;
     }
@@ -317,9 +354,9 @@ final class Releases {
                         moves.stream()
                                 .map(move -> new NewRecord(move.id(), null, List.of(), 0, nowMs))
                                 .toList(),
-                        () ->
+                        offset ->
                                 stopwatchMs() - readMs < READ_VALID_MS
-                                        && areUnchanged(moves)
+                                        && areUnchanged(moves, offset)
                                         && ReleaseRules.obstacle(ports.topics().image(), topic)
                                                 == null);
         producer.run(
@@ -338,8 +375,11 @@ final class Releases {
                 });
     }
 
-    private boolean areUnchanged(List<Move> moves) {
-        return moves.stream().allMatch(move -> index.has(move.entry()));
+    private boolean areUnchanged(List<Move> moves, long beforeOffset) {
+        return moves.stream()
+                .allMatch(move ->
+                        index.has(move.entry())
+                                && !log.open().haveChanged(move.entry().key(), beforeOffset));
     }
 
     /** Sets aside the records that cannot be delivered now. */
@@ -352,16 +392,20 @@ final class Releases {
         long stopwatchMs = stopwatchMs();
         int forKeyless = targets.nextForKeyless(requirements.partitions(), stopwatchMs);
         Map<Integer, Boolean> held = new HashMap<>();
+        boolean isBehindRemoval = false;
         List<Move> moves = new ArrayList<>();
         for (Loaded loaded : records) {
+            isBehindRemoval |= isBeingRemoved(loaded.entry().key());
             ScheduledRecord record = loaded.record();
             if (record == null || record.violation(requirements) != null) {
                 retries.fail(loaded.entry(), stopwatchMs);
                 continue;
             }
             int to = TargetPartitions.of(record, requirements.partitions(), forKeyless);
-            if (isEarly(record, nowMs)) {
+            if (isEarly(record, nowMs) || isBehindRemoval) {
                 index.move(loaded.entry(), State.WAITING);
+            } else if (log.open().haveChanged(loaded.entry().key(), Long.MAX_VALUE)) {
+                index.move(loaded.entry(), State.REPLACED);
             } else if (held.computeIfAbsent(to, _ -> targets.holds(to, stopwatchMs))) {
                 index.move(loaded.entry(), State.HELD);
             } else if (index.has(loaded.entry())) {
@@ -377,7 +421,32 @@ final class Releases {
                                         nowMs)));
             }
         }
-        return moves;
+        return isolateSuspects(moves);
+    }
+
+    /**
+     * If one partition rejects its records, those of the others are aborted and written again,
+     * which {@code read_uncommitted} consumers see. A record from before a schema was required is
+     * the usual cause.
+     */
+    private List<Move> isolateSuspects(List<Move> moves) {
+        SchemaRequirements needs = ports.topics().schemaNeeds(topic);
+        if (moves.stream()
+                .map(Move::copy)
+                .noneMatch(copy ->
+                        lacksSchemaId(needs.ofKeys(), copy.key())
+                                || lacksSchemaId(needs.ofValues(), copy.value()))) {
+            return moves;
+        }
+        int first = moves.getFirst().copy().partition();
+        moves.stream()
+                .filter(move -> move.copy().partition() != first)
+                .forEach(move -> index.move(move.entry(), State.WAITING));
+        return moves.stream().filter(move -> move.copy().partition() == first).toList();
+    }
+
+    private static boolean lacksSchemaId(SchemaRequirement need, byte @Nullable [] data) {
+        return need != SchemaRequirement.NONE && data != null && (data.length == 0 || data[0] != 0);
     }
 
     /** The clock can have been set back since the record was due. */
@@ -440,12 +509,12 @@ final class Releases {
     /** The claim of a transaction. */
     private final class Tombstones implements ClaimingProducer.Claim {
         private final List<NewRecord> records;
-        private final BooleanSupplier isValid;
+        private final LongPredicate isValid;
 
         /**
-         * @param isValid evaluated when the index has everything before the tombstones
+         * @param isValid receives the tombstones' offset, when the index has everything before it
          */
-        Tombstones(List<NewRecord> records, BooleanSupplier isValid) {
+        Tombstones(List<NewRecord> records, LongPredicate isValid) {
             this.records = records;
             this.isValid = isValid;
         }
@@ -457,12 +526,15 @@ final class Releases {
 
         @Override
         public void check(long firstOffset, Consumer<@Nullable Rejection> onObjection) {
+            claimedOffset = firstOffset;
             log.await(
                     firstOffset,
                     CLAIM_WAIT_MS,
                     isReached ->
                             onObjection.accept(
-                                    !isReached ? BEHIND : isValid.getAsBoolean() ? null : CHANGED));
+                                    !isReached
+                                            ? BEHIND
+                                            : isValid.test(firstOffset) ? null : CHANGED));
         }
 
         /** Records are sent by name, so they can have reached a topic that was recreated. */

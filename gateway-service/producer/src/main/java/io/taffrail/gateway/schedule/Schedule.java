@@ -31,6 +31,9 @@ final class Schedule implements ScheduleLog.Observer {
 
     private static final long CANCEL_WAIT_MS = 10_000;
 
+    /** The marker of a transaction follows its commit. */
+    private static final long MARKER_WAIT_MS = 500;
+
     /** Records arrive until all nodes know that a schedule is full. */
     private static final int HEADROOM_DIVISOR = 8;
 
@@ -55,6 +58,7 @@ final class Schedule implements ScheduleLog.Observer {
             TopicImage schedule,
             KeyMemory memory,
             Turns turns,
+            ReadAhead ahead,
             ScheduleFlags flags) {
         this.ports = ports;
         this.schedule = schedule;
@@ -67,9 +71,11 @@ final class Schedule implements ScheduleLog.Observer {
                         ports.loop(),
                         new TopicPartition(schedule.name(), 0),
                         index,
+                        new OpenTransactions(memory),
                         this);
         this.releases =
-                new Releases(ports, schedule, index, log, cancellations, turns, this::onBroken);
+                new Releases(
+                        ports, schedule, index, log, cancellations, turns, ahead, this::onBroken);
     }
 
     UUID id() {
@@ -181,37 +187,35 @@ final class Schedule implements ScheduleLog.Observer {
                         ? "will be read again, because " + broken
                         : isClosed
                                 ? "has moved to another gateway"
-                                : "has not been read to its end, because it is long, has no leader, or has an open transaction";
+                                : "has not been read to its end, because it is long, has no leader, or has this id in an open transaction";
         return new Rejection(
                 ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
                 "the schedule of topic %s %s: retry".formatted(topic, cause));
     }
 
     void list(Entry after, int limit, CompletableFuture<CallResult<Schedules.Page>> result) {
-        log.awaitEnd(
-                READ_WAIT_MS,
-                isReached -> {
-                    if (!isReached) {
-                        result.complete(CallResult.failure(unreadable()));
-                        return;
-                    }
-                    isLoaded = true;
-                    List<Entry> entries = limit == 0 ? List.of() : index.after(after, limit + 1);
-                    List<Entry> page = entries.subList(0, Math.min(limit, entries.size()));
-                    read(
-                            page,
-                            outcome ->
-                                    result.complete(
-                                            outcome.map(read -> {
-                                                int count = page.size() - read.unread().size();
-                                                return new Schedules.Page(
-                                                        status(),
-                                                        described(read),
-                                                        count < entries.size()
-                                                                ? page.get(count - 1)
-                                                                : null);
-                                            })));
-                });
+        awaitMarkers(isReached -> {
+            if (!isReached) {
+                result.complete(CallResult.failure(unreadable()));
+                return;
+            }
+            isLoaded = true;
+            List<Entry> entries = limit == 0 ? List.of() : index.after(after, limit + 1);
+            List<Entry> page = entries.subList(0, Math.min(limit, entries.size()));
+            read(
+                    page,
+                    outcome ->
+                            result.complete(
+                                    outcome.map(read -> {
+                                        int count = page.size() - read.unread().size();
+                                        return new Schedules.Page(
+                                                status(),
+                                                described(read),
+                                                count < entries.size()
+                                                        ? page.get(count - 1)
+                                                        : null);
+                                    })));
+        });
     }
 
     void find(KeyHash key, CompletableFuture<CallResult<Optional<Loaded>>> result) {
@@ -233,6 +237,7 @@ final class Schedule implements ScheduleLog.Observer {
                 ports.loop(),
                 new TopicPartition(schedule.name(), 0),
                 entries,
+                EntryReader.NO_CACHE,
                 outcome ->
                         onEnd.accept(
                                 outcome.fold(
@@ -246,7 +251,17 @@ final class Schedule implements ScheduleLog.Observer {
     private List<Loaded> described(EntryReader.Result read) {
         return read.records().stream()
                 .map(each ->
-                        new Loaded(each.entry(), each.id(), each.record(), releases.errorOf(each)))
+                        each.entry().state() == State.REPLACED
+                                ? new Loaded(
+                                        each.entry().in(State.WAITING),
+                                        each.id(),
+                                        each.record(),
+                                        each.error())
+                                : new Loaded(
+                                        each.entry(),
+                                        each.id(),
+                                        each.record(),
+                                        releases.errorOf(each)))
                 .toList();
     }
 
@@ -274,6 +289,19 @@ final class Schedule implements ScheduleLog.Observer {
                 });
     }
 
+    /** Reads to the end of the log, and lets the transactions that are about to end there do so. */
+    private void awaitMarkers(Consumer<Boolean> onEnd) {
+        log.awaitEnd(
+                READ_WAIT_MS,
+                isReached -> {
+                    long end = log.position();
+                    log.awaitDecision(
+                            () -> !log.open().hasBegun(offset -> offset < end),
+                            MARKER_WAIT_MS,
+                            _ -> onEnd.accept(isReached && !isClosed));
+                });
+    }
+
     /** Finds the entry as of now, or else fails the result. */
     private <T> void lookUp(
             KeyHash key,
@@ -291,7 +319,17 @@ final class Schedule implements ScheduleLog.Observer {
                 READ_WAIT_MS,
                 isReached -> {
                     if (isReached && index.find(key) == null) {
-                        log.awaitConfirmedEnd(READ_WAIT_MS, respond);
+                        log.awaitConfirmedEnd(
+                                READ_WAIT_MS,
+                                isConfirmed -> {
+                                    long end = log.position();
+                                    // An id in a transaction may be committed already, so it is not
+                                    // absent.
+                                    log.awaitDecision(
+                                            () -> !isConfirmed || !log.open().haveChanged(key, end),
+                                            READ_WAIT_MS,
+                                            isDecided -> respond.accept(isConfirmed && isDecided));
+                                });
                     } else {
                         respond.accept(isReached);
                     }

@@ -5,19 +5,21 @@ import io.taffrail.gateway.clusterclient.LogFollower;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.KeyHash;
-import io.taffrail.protocol.records.ScheduledRecord;
+import io.taffrail.protocol.records.TransactionMarker;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the committed records of a schedule into its index. Only the log adds records to the
- * index, and a transaction's outcome is learned from it too.
+ * Follows the committed records of a schedule into its index, also beyond open transactions. Only
+ * the log adds records to the index, and a transaction's outcome is learned from it too.
  */
 final class ScheduleLog implements LogFollower.Listener {
 
@@ -26,9 +28,13 @@ final class ScheduleLog implements LogFollower.Listener {
     private final LogFollower committed;
     private final LogFollower uncommitted;
     private final DueIndex index;
+    private final OpenTransactions open;
     private final Observer observer;
     private final Set<Wait> waits = new LinkedHashSet<>();
     private boolean isClosed;
+
+    /** Whether it has read up to the last stable offset, and now follows transactions itself. */
+    private boolean isFollowing;
 
     interface Observer {
         /**
@@ -50,6 +56,8 @@ final class ScheduleLog implements LogFollower.Listener {
         /** Unreachable until it is known. */
         long offset = Long.MAX_VALUE;
 
+        BooleanSupplier condition = () -> true;
+
         Loop.@Nullable Timer timeout;
 
         Wait(Consumer<Boolean> onEnd) {
@@ -62,7 +70,9 @@ final class ScheduleLog implements LogFollower.Listener {
             Loop loop,
             TopicPartition partition,
             DueIndex index,
+            OpenTransactions open,
             Observer observer) {
+        this.open = open;
         this.reader = reader;
         this.loop = loop;
         this.committed = new LogFollower(reader.of(Isolation.COMMITTED), loop, partition);
@@ -77,16 +87,28 @@ final class ScheduleLog implements LogFollower.Listener {
                 start -> {
                     committed.seek(start);
                     onProgress();
-                    committed.readTo(Long.MAX_VALUE, this, () -> {});
+                    committed.findOffset(
+                            PartitionReader.LATEST,
+                            stable -> committed.readTo(stable, this, this::follow));
                 });
+    }
+
+    private void follow() {
+        uncommitted.seek(committed.position());
+        isFollowing = true;
+        uncommitted.readTo(Long.MAX_VALUE, this, () -> {});
+    }
+
+    OpenTransactions open() {
+        return open;
     }
 
     /** The index has every committed record before this offset. */
     long position() {
-        return committed.position();
+        return (isFollowing ? uncommitted : committed).position();
     }
 
-    /** Reports whether the position has reached the offset in time. Open transactions delay it. */
+    /** Reports whether the position has reached the offset in time. */
     void await(long offset, long timeoutMs, Consumer<Boolean> onEnd) {
         aim(begin(timeoutMs, onEnd), offset);
     }
@@ -110,6 +132,13 @@ final class ScheduleLog implements LogFollower.Listener {
                                                 PartitionReader.LATEST, end -> aim(wait, end))));
     }
 
+    /** As {@link #await}, for a condition that the end of a transaction fulfils. */
+    void awaitDecision(BooleanSupplier condition, long timeoutMs, Consumer<Boolean> onEnd) {
+        Wait wait = begin(timeoutMs, onEnd);
+        wait.condition = condition;
+        aim(wait, 0);
+    }
+
     private Wait begin(long timeoutMs, Consumer<Boolean> onEnd) {
         var wait = new Wait(onEnd);
         waits.add(wait);
@@ -119,7 +148,7 @@ final class ScheduleLog implements LogFollower.Listener {
 
     private void aim(Wait wait, long offset) {
         wait.offset = offset;
-        if (!isClosed && position() >= offset) {
+        if (!isClosed && position() >= offset && wait.condition.getAsBoolean()) {
             end(wait, true);
         }
     }
@@ -132,28 +161,54 @@ final class ScheduleLog implements LogFollower.Listener {
     }
 
     @Override
+    public boolean readsMarkers() {
+        return isFollowing;
+    }
+
+    @Override
     public void onRecord(BatchReader record) {
-        if (!record.hasKey()) {
+        BatchHeader batch = record.header();
+        if (batch.isControl()) {
+            open.end(
+                    batch.producerId(),
+                    TransactionMarker.commits(record) ? this::apply : this::discard);
+        } else if (record.hasKey() && !(isFollowing && batch.isTransactional())) {
+            apply(Change.of(record));
+        } else if (record.hasKey() && !open.add(batch.producerId(), Change.of(record))) {
+            onFull();
+        }
+    }
+
+    private void apply(Change change) {
+        if (isClosed) {
             return;
         }
-        KeyHash key = KeyHash.of(record);
-        if (record.valueLength() < 0) {
-            index.remove(key);
-            observer.onRemoved(key, ScheduledRecord.isCancellation(record));
-            return;
-        }
-        // A record without a valid time is due at once, and is then reported as failed.
-        long dueMs = Math.max(0, ScheduledRecord.dueMs(record));
-        if (index.put(new Entry(Entry.State.WAITING, dueMs, record.offset(), key))) {
-            observer.onScheduled(key);
+        open.supersede(change);
+        if (change.kind() != Change.Kind.VALUE) {
+            index.remove(change.key());
+            observer.onRemoved(change.key(), change.kind() == Change.Kind.CANCELLATION);
+        } else if (index.put(
+                new Entry(Entry.State.WAITING, change.dueMs(), change.offset(), change.key()))) {
+            observer.onScheduled(change.key());
         } else {
-            observer.onBroken(
-                    "its index has no room for more than "
-                            + index.size()
-                            + " records ("
-                            + index.remedy()
-                            + ")");
+            onFull();
         }
+    }
+
+    private void discard(Change aborted) {
+        if (index.find(aborted.key()) instanceof Entry entry
+                && entry.state() == Entry.State.REPLACED) {
+            index.move(entry, Entry.State.WAITING);
+        }
+    }
+
+    private void onFull() {
+        observer.onBroken(
+                "its index has no room for more than "
+                        + index.size()
+                        + " records ("
+                        + index.remedy()
+                        + ")");
     }
 
     @Override
@@ -174,6 +229,7 @@ final class ScheduleLog implements LogFollower.Listener {
         isClosed = true;
         committed.close();
         uncommitted.close();
+        open.close();
         List.copyOf(waits).forEach(wait -> end(wait, false));
     }
 }

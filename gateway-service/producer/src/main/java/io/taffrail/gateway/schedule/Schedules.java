@@ -55,6 +55,7 @@ public final class Schedules {
     private final Map<String, Schedule> owned = new TreeMap<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private @Nullable Turns turns;
+    private final ReadAhead ahead = new ReadAhead();
     private long rounds;
 
     /**
@@ -158,6 +159,7 @@ public final class Schedules {
                         Objects.requireNonNull(ScheduleTopics.find(image, topic)),
                         memory,
                         turns,
+                        ahead,
                         flags);
         owned.put(topic, schedule);
         schedule.start();
@@ -182,6 +184,7 @@ public final class Schedules {
     private void maintain() {
         ports().loop().schedule(MAINTENANCE_MS, this::maintain);
         rounds++;
+        ahead.expire(ports().clock().stopwatchMs());
         createStateTopic();
         List.copyOf(owned.keySet())
                 .forEach(topic -> {

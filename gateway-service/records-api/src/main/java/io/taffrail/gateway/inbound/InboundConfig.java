@@ -7,7 +7,9 @@ import io.taffrail.kernel.access.Webhook.Secret;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The validated settings of an inbound endpoint.
  *
  * @param settings the user's, and those of the sender's row that they do not replace
- * @param signature null if the secret is in the URL
+ * @param signature null if the request has the secret itself
  * @param rateMax deliveries per second at each gateway
  */
 public record InboundConfig(
@@ -35,6 +37,29 @@ public record InboundConfig(
     public static final String RATE_MAX = "rate_max";
     public static final String TYPE_HEADER = "event-type";
     public static final String ID_HEADER = "delivery-id";
+
+    public static final String PUBLIC_URL = "public_url";
+
+    /** The header that has the secret itself. */
+    private static final String TOKEN_HEADER = "token_header";
+
+    /** The pointer to an array whose elements are stored as separate events; empty for the body. */
+    static final String EVENTS_FROM = "events_from";
+
+    /**
+     * An event is a retry if its content is the same, apart from the value at this pointer, if any.
+     */
+    static final String SAME_CONTENT_EXCEPT = "same_content_except";
+
+    /** The settings that users neither set nor see. */
+    public static final Set<String> OF_ROWS =
+            Set.of(
+                    TOKEN_HEADER,
+                    EVENTS_FROM,
+                    SAME_CONTENT_EXCEPT,
+                    "signature_from",
+                    "timestamp_from",
+                    "timestamp_age");
 
     private static final String ID_FROM = "id_from";
     private static final List<String> OF_EVERY_SENDER =
@@ -77,11 +102,26 @@ public record InboundConfig(
         }
         Map<String, String> all = new TreeMap<>(sender.settings());
         all.putAll(own);
+        if (own.get(PUBLIC_URL) instanceof String url && !url.matches("https?://[^\\s?#]+")) {
+            throw new IllegalArgumentException(
+                    "public_url is '%s': use the URL that the sender has, without its query, or its start, such as https://hooks.example.com"
+                            .formatted(url));
+        }
+        if (all.get(TOKEN_HEADER) instanceof String header
+                && own.values().stream()
+                        .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(header))) {
+            throw new IllegalArgumentException(
+                    "%s would store a credential: use another header".formatted(header));
+        }
         FieldSource idFrom = source(all, ID_FROM);
         return new InboundConfig(
                 sender,
                 all,
-                sender == Sender.URL ? null : new Signature(all, idFrom),
+                sender == Sender.HMAC
+                                || all.containsKey("signature_header")
+                                || all.containsKey("signature_from")
+                        ? new Signature(sender, all, idFrom)
+                        : null,
                 idFrom,
                 source(all, "type_from"),
                 source(all, "key_from"),
@@ -94,13 +134,28 @@ public record InboundConfig(
         if (sender == Sender.URL || sender == Sender.HMAC) {
             names.add(ID_FROM);
         }
+        if (sender.settings().getOrDefault("signed_content", "").contains("{url}")) {
+            names.add(PUBLIC_URL);
+        }
         if (sender == Sender.HMAC) {
             names.addAll(Signature.SETTINGS);
         }
         return names;
     }
 
-    private static @Nullable FieldSource source(Map<String, String> settings, String name) {
+    public @Nullable String tokenHeader() {
+        return settings.get(TOKEN_HEADER);
+    }
+
+    public boolean hasSecretInUrl() {
+        return signature == null && tokenHeader() == null;
+    }
+
+    public boolean recognizesRetries() {
+        return idFrom != null || settings.containsKey(SAME_CONTENT_EXCEPT);
+    }
+
+    static @Nullable FieldSource source(Map<String, String> settings, String name) {
         String text = settings.get(name);
         return text == null ? null : FieldSource.parse(name, text);
     }
@@ -140,8 +195,8 @@ public record InboundConfig(
                             .formatted(VALUE_CHARS_MAX));
         }
         if (signature != null) {
-            var _ = signature.key(text);
-        } else if (!URL_SECRET.matcher(text).matches()) {
+            signature.validate(text);
+        } else if (hasSecretInUrl() && !URL_SECRET.matcher(text).matches()) {
             throw new IllegalArgumentException(
                     "the secret is invalid in a URL: use at least 16 letters, digits, '.', '_', '~' and '-', or omit it");
         }

@@ -4,45 +4,129 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.gateway.filter.FieldSource;
+import io.taffrail.gateway.idempotency.IdempotencyKey;
 import java.net.URLDecoder;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a verified request is about. A value that the request lacks is null, because rejecting it
- * would lose an event that no sender can correct.
+ * One event of a verified request. A value that it lacks is null, because rejecting it would lose
+ * an event that no sender can correct.
  *
- * @param setupResponse null unless the request only tests the URL
+ * @param element its part of the body; null if it is the whole body
+ * @param identity what a retry has in common with it
  */
 public record InboundEvent(
+        byte @Nullable [] element,
         byte @Nullable [] id,
+        byte @Nullable [] identity,
         byte @Nullable [] type,
-        byte @Nullable [] key,
-        byte @Nullable [] setupResponse) {
+        byte @Nullable [] key) {
 
     private static final String FORM_FIELD = "payload=";
-    private static final FieldSource SLACK_TYPE = FieldSource.parse("type", "/type");
-    private static final FieldSource SLACK_CHALLENGE = FieldSource.parse("challenge", "/challenge");
+    private static final FieldSource OUTER_TYPE = FieldSource.parse("type", "/type");
+    private static final Pattern IN_ARRAY = Pattern.compile("(/.*?)??/\\d+(/.+)?");
 
     /**
+     * At least one.
+     *
      * @param headers returns a header by its name, decoded as Latin-1
      */
-    public static InboundEvent of(
+    public static Stream<InboundEvent> allOf(
             InboundConfig config, Function<String, @Nullable String> headers, byte[] body) {
+        String array = config.settings().get(InboundConfig.EVENTS_FROM);
         boolean needsJson =
-                Stream.of(config.idFrom(), config.typeFrom(), config.keyFrom())
-                        .anyMatch(source -> source != null && !source.isHeader());
+                array != null
+                        || Stream.of(config.idFrom(), config.typeFrom(), config.keyFrom())
+                                .anyMatch(source -> source != null && !source.isHeader());
         byte[] json = needsJson ? FieldSource.json(payload(body)) : null;
-        byte[] type = read(config.typeFrom(), headers, json);
-        boolean isSlack = config.sender() == Sender.SLACK;
+        return array == null
+                        || json == null
+                        || FieldSource.elements(array, json).findAny().isEmpty()
+                ? Stream.of(of(config, headers, null, body, json))
+                : FieldSource.elements(array, json)
+                        .map(element -> of(config, headers, element, element, element));
+    }
+
+    /** What is known about a request whose body is rejected. */
+    public static InboundEvent ofHeaders(
+            InboundConfig config, Function<String, @Nullable String> headers) {
         return new InboundEvent(
-                read(config.idFrom(), headers, json),
-                // Slack's interactions and notices are not wrapped in an event.
-                isSlack && type == null ? read(SLACK_TYPE, headers, json) : type,
-                read(config.keyFrom(), headers, json),
-                isSlack ? slackSetup(body, json) : null);
+                null,
+                read(config.idFrom(), headers, null),
+                null,
+                read(config.typeFrom(), headers, null),
+                null);
+    }
+
+    private static InboundEvent of(
+            InboundConfig config,
+            Function<String, @Nullable String> headers,
+            byte @Nullable [] element,
+            byte[] content,
+            byte @Nullable [] json) {
+        byte[] id = read(config.idFrom(), headers, json);
+        byte[] identity = identity(config, id, content, json);
+        byte[] type = read(config.typeFrom(), headers, json);
+        // Slack's and Discord's interactions are not wrapped in an event, and Event Grid also sends
+        // CloudEvents.
+        if (type == null
+                && List.of(Sender.SLACK, Sender.DISCORD, Sender.EVENT_GRID)
+                        .contains(config.sender())) {
+            type = read(OUTER_TYPE, headers, json);
+        }
+        return new InboundEvent(
+                element,
+                id == null ? identity : id,
+                identity,
+                type,
+                read(config.keyFrom(), headers, json));
+    }
+
+    private static byte @Nullable [] identity(
+            InboundConfig config, byte @Nullable [] id, byte[] content, byte @Nullable [] json) {
+        if (id == null && config.idFrom() != null) {
+            return null;
+        }
+        if (config.settings().get(InboundConfig.SAME_CONTENT_EXCEPT) instanceof String varying) {
+            return hash(
+                    Stream.of(
+                            varying.isEmpty() || json == null
+                                    ? content
+                                    : FieldSource.parse("retry", varying).without(json)));
+        }
+        // The id of one element does not identify an array, to which a retry can add others.
+        Matcher inArray = IN_ARRAY.matcher(String.valueOf(config.idFrom()));
+        String array = inArray.matches() ? Objects.requireNonNullElse(inArray.group(1), "") : null;
+        if (array == null
+                || json == null
+                || FieldSource.elements(array, json).skip(1).findAny().isEmpty()) {
+            return id;
+        }
+        FieldSource inElement =
+                inArray.group(2) == null ? null : FieldSource.parse("id_from", inArray.group(2));
+        return hash(
+                FieldSource.elements(array, json)
+                        .map(each ->
+                                Objects.requireNonNullElse(
+                                        read(inElement, _ -> null, each), each)));
+    }
+
+    private static byte[] hash(Stream<byte[]> parts) {
+        MessageDigest digest = IdempotencyKey.digest();
+        parts.forEach(part -> {
+            digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, part.length));
+            digest.update(part);
+        });
+        return HexFormat.of().formatHex(digest.digest(), 0, 16).getBytes(UTF_8);
     }
 
     private static byte @Nullable [] read(
@@ -65,20 +149,6 @@ public record InboundEvent(
         } catch (IllegalArgumentException notAForm) {
             return body;
         }
-    }
-
-    /** Whether the body is the form with which Slack tests the certificate of a URL. */
-    public static boolean isSlacksCheck(byte[] body) {
-        return ("&" + new String(body, ISO_8859_1) + "&").contains("&ssl_check=1&");
-    }
-
-    private static byte @Nullable [] slackSetup(byte[] body, byte @Nullable [] json) {
-        if (json == null) {
-            return isSlacksCheck(body) ? new byte[0] : null;
-        }
-        return Arrays.equals(SLACK_TYPE.read(_ -> null, json), "url_verification".getBytes(UTF_8))
-                ? SLACK_CHALLENGE.read(_ -> null, json)
-                : null;
     }
 
     /** The settings whose values the request lacks, as a sentence; null if it has all. */

@@ -16,7 +16,11 @@ public final class RecentResults {
     private final Map<InboundResult.Outcome, ArrayDeque<InboundResult>> kept =
             new EnumMap<>(InboundResult.Outcome.class);
 
+    private final Map<InboundResult.Outcome, Long> counts =
+            new EnumMap<>(InboundResult.Outcome.class);
+
     public synchronized void add(InboundResult result) {
+        counts.merge(result.outcome(), 1L, Long::sum);
         ArrayDeque<InboundResult> same =
                 kept.computeIfAbsent(result.outcome(), _ -> new ArrayDeque<>());
         if (same.size() == KEPT_PER_OUTCOME) {
@@ -27,5 +31,10 @@ public final class RecentResults {
 
     public synchronized List<InboundResult> all() {
         return kept.values().stream().flatMap(ArrayDeque::stream).toList();
+    }
+
+    /** Of all results since the gateway started. */
+    public synchronized Map<InboundResult.Outcome, Long> counts() {
+        return Map.copyOf(counts);
     }
 }

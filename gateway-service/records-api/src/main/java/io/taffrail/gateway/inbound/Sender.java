@@ -8,8 +8,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kinds of sender. Each is a row of the settings with which a user describes a custom HMAC.
- * Their sources are each sender's documentation, and Standard Webhooks 1.0.
+ * The kinds of sender. Each is a row of the settings with which a user describes a custom HMAC, and
+ * of those in {@link InboundConfig#OF_ROWS}. Their sources are each sender's documentation, and
+ * Standard Webhooks 1.0.
  */
 public enum Sender {
     STANDARD(
@@ -81,6 +82,147 @@ public enum Sender {
             type_from=/event/type
             """),
 
+    /** With a signing token instead, it is a sender of Standard Webhooks. */
+    GITLAB(
+            false,
+            168,
+            """
+            token_header=x-gitlab-token
+            id_from=header:idempotency-key
+            type_from=header:x-gitlab-event
+            """),
+    TWILIO(
+            true,
+            4,
+            """
+            signature_header=x-twilio-signature
+            signature_algorithm=sha1-or-sha256
+            signature_encoding=base64
+            signed_content={url}{form}
+            id_from=header:i-twilio-idempotency-token
+            """),
+    SENDGRID(
+            true,
+            24,
+            """
+            signature_header=x-twilio-email-event-webhook-signature
+            signature_algorithm=ecdsa
+            signature_encoding=base64
+            secret_encoding=base64
+            signed_content={timestamp}{body}
+            timestamp_header=x-twilio-email-event-webhook-timestamp
+            timestamp_age=retries
+            events_from=
+            id_from=/sg_event_id
+            type_from=/event
+            """),
+    MAILGUN(
+            true,
+            8,
+            """
+            signature_from=/signature/signature
+            signed_content={/signature/timestamp}{/signature/token}
+            timestamp_from=/signature/timestamp
+            timestamp_age=retries
+            id_from=/event-data/id
+            type_from=/event-data/event
+            """),
+    PADDLE(
+            true,
+            72,
+            """
+            signature_header=paddle-signature
+            signature_prefix=h1=
+            signed_content={timestamp}:{body}
+            timestamp_header=paddle-signature
+            timestamp_prefix=ts=
+            id_from=/event_id
+            type_from=/event_type
+            """),
+    LINEAR(
+            true,
+            8,
+            """
+            signature_header=linear-signature
+            timestamp_from=/webhookTimestamp
+            timestamp_age=retries
+            id_from=header:linear-delivery
+            type_from=header:linear-event
+            """),
+    SENTRY(
+            true,
+            1,
+            """
+            signature_header=sentry-hook-signature
+            id_from=header:request-id
+            type_from=header:sentry-hook-resource
+            """),
+    /** Its event ids are not unique. */
+    HUBSPOT(
+            true,
+            72,
+            """
+            signature_header=x-hubspot-signature-v3
+            signature_encoding=base64
+            signed_content=POST{url}{body}{timestamp}
+            timestamp_header=x-hubspot-request-timestamp
+            events_from=
+            id_from=/eventId
+            same_content_except=/attemptNumber
+            type_from=/subscriptionType
+            """),
+    META(
+            true,
+            168,
+            """
+            signature_header=x-hub-signature-256
+            signature_prefix=sha256=
+            same_content_except=
+            type_from=/object
+            """),
+    ZOOM(
+            true,
+            2,
+            """
+            signature_header=x-zm-signature
+            signature_prefix=v0=
+            signed_content=v0:{timestamp}:{body}
+            timestamp_header=x-zm-request-timestamp
+            timestamp_age=retries
+            same_content_except=
+            type_from=/event
+            """),
+    DISCORD(
+            true,
+            1,
+            """
+            signature_header=x-signature-ed25519
+            signature_algorithm=ed25519
+            secret_encoding=hex
+            signed_content={timestamp}{body}
+            timestamp_header=x-signature-timestamp
+            timestamp_age=retries
+            same_content_except=
+            type_from=/event/type
+            """),
+    /** Two changes of a resource can have equal notifications, so none counts as a retry. */
+    MICROSOFT_GRAPH(
+            false,
+            0,
+            """
+            events_from=/value
+            type_from=/changeType
+            """),
+    /** Publishers choose the ids. */
+    EVENT_GRID(
+            false,
+            24,
+            """
+            events_from=
+            id_from=/id
+            same_content_except=
+            type_from=/eventType
+            """),
     /** The user supplies the row. */
     HMAC(false, 0, ""),
 
@@ -116,7 +258,7 @@ public enum Sender {
     }
 
     public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Whether the user copies the secret from the sender, rather than to it. */
@@ -127,6 +269,11 @@ public enum Sender {
     /** How long after an event the sender can repeat it; 0 if that is unknown. */
     public long retryPeriodMs() {
         return TimeUnit.HOURS.toMillis(retryHours);
+    }
+
+    /** Whether it repeats a failed delivery by itself, as far as that is known. */
+    public boolean retries() {
+        return this != GITHUB && this != GITLAB && this != TWILIO && this != SENTRY;
     }
 
     Map<String, String> settings() {

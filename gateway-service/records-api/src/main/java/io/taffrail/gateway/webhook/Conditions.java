@@ -78,6 +78,10 @@ final class Conditions {
         return known;
     }
 
+    boolean isPaused() {
+        return now().isPaused;
+    }
+
     Retries retries() {
         return now().retries;
     }

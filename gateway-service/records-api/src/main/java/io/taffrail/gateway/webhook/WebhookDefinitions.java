@@ -20,6 +20,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Retries;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,24 @@ public final class WebhookDefinitions {
     /** Replaces each removal with a webhook's default, because a group's would discard records. */
     public static List<ConfigChange> restoreDefaults(
             List<ConfigChange> requested, MetadataImage image) {
-        return QueueCreation.replaceRemovals(requested, defaults(image));
+        List<ConfigChange> all =
+                new ArrayList<>(QueueCreation.replaceRemovals(requested, defaults(image)));
+        // A chosen limit that equals the stored default must be told from it.
+        if (image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.DELIVERY_NOTICES
+                && requested.stream()
+                        .noneMatch(each -> each.name().equals(ShareConfigs.EXTENDED_RETRIES))) {
+            String usual = Integer.toString(Retries.WEBHOOK_DEFAULTS.attemptsMax());
+            requested.stream()
+                    .filter(each ->
+                            each.name().equals(ShareConfigs.DELIVERY_LIMIT.key())
+                                    && (each.value() == null || usual.equals(each.value())))
+                    .forEach(each ->
+                            all.add(
+                                    new ConfigChange(
+                                            ShareConfigs.EXTENDED_RETRIES,
+                                            each.value() == null ? null : "false")));
+        }
+        return all;
     }
 
     private static Map<String, String> defaults(MetadataImage image) {

@@ -22,11 +22,14 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.runtime.Retries;
+import io.taffrail.protocol.wire.GatewayNoticesResponse.Notice;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -63,8 +66,13 @@ final class WebhookWorker {
     private final DeliverySource source;
     private final BlockingQueue<Runnable> mailbox = new LinkedBlockingQueue<>();
 
+    private final FailingRecords failing = new FailingRecords();
     private final Set<Thread> requests = new HashSet<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** A request in flight must not report them as failing again. */
+    private final Set<WebhookRecordId> skipped = ConcurrentHashMap.newKeySet();
+
     private CompletableFuture<?> records = CompletableFuture.completedFuture(null);
     private boolean isReceiving;
     private boolean isPausing;
@@ -132,7 +140,23 @@ final class WebhookWorker {
         }
         State state = blocking != null ? State.PAUSED : isSlowed ? State.PROBING : State.ACTIVE;
         String ofQueue = queueProblem;
-        return new WebhookStatus(state, ofQueue != null ? ofQueue : endpointProblem);
+        return new WebhookStatus(
+                state,
+                ofQueue != null ? ofQueue : endpointProblem,
+                failing.oldest(services.clock().nowMs()));
+    }
+
+    /** Thread-safe. */
+    void onSkipped(WebhookRecordId record) {
+        skipped.add(record);
+        failing.onFinished(record);
+    }
+
+    /** Thread-safe. A paused webhook has none, even if it is blocked too. */
+    Optional<Notice> notice() {
+        return conditions.isPaused()
+                ? Optional.empty()
+                : status().notice(webhook.id(), services.clock().nowMs());
     }
 
     private void run() {
@@ -303,6 +327,20 @@ final class WebhookWorker {
                 onResult.accept(attempt);
                 onFinished(attempt);
             });
+        }
+
+        @Override
+        public void onAttempt(WebhookDelivery delivery, Attempt attempt, boolean isLast) {
+            if (isLast || skipped.remove(delivery.record())) {
+                failing.onFinished(delivery.record());
+            } else {
+                failing.onFailure(
+                        delivery.record(),
+                        delivery.job().deliveryCount(),
+                        retries(),
+                        attempt.problem(),
+                        services.clock().nowMs());
+            }
         }
 
         @Override

@@ -5,12 +5,14 @@ import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.Message;
+import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.CoordinatorPartitioner;
+import io.taffrail.protocol.wire.GatewayNoticesResponse.Notice;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -181,6 +183,14 @@ public final class WebhookWorkers implements AutoCloseable {
         return running.values().stream()
                 .filter(each -> each.worker.status().state() == state)
                 .count();
+    }
+
+    public synchronized List<Notice> notices() {
+        return running.values().stream().flatMap(each -> each.worker.notice().stream()).toList();
+    }
+
+    public void onSkipped(Webhook.Id id, WebhookRecordId record) {
+        find(id).accept(found -> found.worker.onSkipped(record), _ -> {});
     }
 
     /** Newest first. */

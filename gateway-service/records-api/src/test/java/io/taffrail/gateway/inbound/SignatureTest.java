@@ -28,13 +28,15 @@ class SignatureTest {
             String body,
             long timeS) {
         void verify(Map<String, String> sent, String sentBody, long nowS, String... secrets)
-                throws Unverified {
+                throws Exception {
             InboundConfig config = InboundConfig.parse(settings);
             config.signature()
                     .verify(
                             config.signature().claim(sent::get, nowS * 1_000),
                             sentBody.getBytes(UTF_8),
-                            Stream.of(secrets).map(config::secret).toList());
+                            List.of(""),
+                            Stream.of(secrets).map(config::secret).toList(),
+                            nowS * 1_000);
         }
     }
 
@@ -194,7 +196,7 @@ class SignatureTest {
                 "hmac | signed_content | {id}{body} | set id_from",
                 "hmac | timestamp_header | X-Time | only a signed timestamp",
                 "hmac | signature_algorithm | md5 | use one of sha256",
-                "gitlab | key_from | /id | use one of standard"
+                "gitea | key_from | /id | use one of standard"
             })
     void invalidSettingsNameTheRemedy(String sender, String name, String value, String remedy) {
         var settings = new HashMap<>(Map.of("sender", sender, name, value));

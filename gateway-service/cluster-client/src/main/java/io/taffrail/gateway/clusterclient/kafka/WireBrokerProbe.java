@@ -26,6 +26,8 @@ import io.taffrail.protocol.wire.BrokerTieringRequest;
 import io.taffrail.protocol.wire.BrokerTieringResponse;
 import io.taffrail.protocol.wire.DiskActivitiesRequest;
 import io.taffrail.protocol.wire.DiskActivitiesResponse;
+import io.taffrail.protocol.wire.GatewayNoticesRequest;
+import io.taffrail.protocol.wire.GatewayNoticesResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
 import io.taffrail.protocol.wire.PartitionStatusRequest;
 import io.taffrail.protocol.wire.PartitionStatusResponse;
@@ -140,6 +142,11 @@ final class WireBrokerProbe implements BrokerProbe {
     @Override
     public CompletableFuture<CallResult<DiskActivitiesResponse>> diskActivities(int brokerId) {
         return poll(brokerId, new DiskActivitiesRequest(), DiskActivitiesResponse.class);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<GatewayNoticesResponse>> notices(int gatewayId) {
+        return poll(gatewayId, new GatewayNoticesRequest(), GatewayNoticesResponse.class);
     }
 
     private <T extends ApiMessage> CompletableFuture<CallResult<T>> poll(

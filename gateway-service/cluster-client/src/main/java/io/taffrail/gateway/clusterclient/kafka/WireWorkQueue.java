@@ -421,6 +421,39 @@ final class WireWorkQueue implements WorkQueue {
     }
 
     @Override
+    public CompletableFuture<CallResult<Boolean>> skip(int partition, long offset) {
+        return topic(Operation.READ, Operation.READ)
+                .thenRequest(topic -> skip(topic, new Item(partition, offset, 0)));
+    }
+
+    private CompletableFuture<CallResult<Boolean>> skip(TopicImage topic, Item record) {
+        if (requests.image().featureLevel(RulesLevels.FEATURE) < RulesLevels.DELIVERY_NOTICES) {
+            return completedFuture(
+                    CallResult.failure(
+                            ErrorCode.UNSUPPORTED_VERSION,
+                            "skipping a record requires %s level %d: upgrade all nodes, then run `taffrail cluster finalize-upgrade`"
+                                    .formatted(RulesLevels.FEATURE, RulesLevels.DELIVERY_NOTICES)));
+        }
+        if (topic.partition(record.partition()) == null) {
+            return completedFuture(
+                    CallResult.failure(
+                            ErrorCode.INVALID_REQUEST,
+                            "topic %s has no partition %d: use 0 to %d"
+                                    .formatted(
+                                            topicName,
+                                            record.partition(),
+                                            topic.partitions().size() - 1)));
+        }
+        return leaders.send(QueueCommand.of(group, topic.id(), Action.SKIP, List.of(record)))
+                .thenApply(results -> {
+                    Rejection error = QueueResult.firstError(results);
+                    return error == null
+                            ? CallResult.of(!results.getFirst().isUnchanged())
+                            : CallResult.failure(error);
+                });
+    }
+
+    @Override
     public CallResult<Redriven> redrive(int lettersMax, Predicate<DeadLetter> isSelected) {
         return topic(Operation.READ, Operation.READ)
                 .flatMap(topic -> redrive(topic, lettersMax, isSelected));

@@ -9,7 +9,6 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.route.RouteMatch;
 import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.inbound.InboundConfig;
-import io.taffrail.gateway.inbound.Sender;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.queue.QueueEndpoint;
@@ -24,7 +23,6 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Effect;
@@ -136,12 +134,24 @@ public final class InboundAdministration {
                                 call.caller(),
                                 () -> orProblem(topics.findOrCreate(id.topic(), call.caller())))
                         .checked();
+        InboundConfig config = InboundConfig.parse(change.settings());
+        requireLevel(
+                "the endpoints of sender " + config.sender().label(),
+                InboundEndpoint.levelOf(change.settings()));
+        var defaults = new SenderDefaults(services);
+        List<SenderDefaults.Raise> raises = defaults.plan(call.caller(), id.topic(), config);
         PlanRequest.of(call.request())
-                .confirm(() -> plan("put_inbound_endpoint", id, before, change));
+                .confirm(() ->
+                        plan("put_inbound_endpoint", id, before, change)
+                                .withEffects(() ->
+                                        raises.stream()
+                                                .map(SenderDefaults.Raise::effect)
+                                                .toList()));
         var _ = topic.get();
-        if (InboundConfig.parse(change.settings()).idFrom() != null) {
+        if (config.recognizesRetries()) {
             services.pipeline().prepareKeys();
         }
+        defaults.apply(call.caller(), raises);
         apply(call, id, before, change);
     }
 
@@ -179,7 +189,7 @@ public final class InboundAdministration {
         store(call, id, after, before);
         boolean changesUrl =
                 (before == null || !before.secrets().equals(after.secrets()))
-                        && InboundConfig.parse(after.settings()).sender() == Sender.URL;
+                        && InboundConfig.parse(after.settings()).hasSecretInUrl();
         send(
                 call,
                 before == null ? 201 : 200,
@@ -221,19 +231,22 @@ public final class InboundAdministration {
 
     private void requireChangeable(
             HttpCall call, InboundEndpoint.Id id, @Nullable InboundEndpoint before) {
-        MetadataImage image = services.metadata().image();
-        short level = image.featureLevel(RulesLevels.FEATURE);
-        // A controller of an earlier release cannot read the request.
-        if (level < RulesLevels.INBOUND) {
+        requireLevel("inbound endpoints", RulesLevels.INBOUND);
+        orProblem(MirrorConfigs.writeRejection(services.metadata().image(), id.topic()));
+        if (before != null) {
+            requireUnlessCreator(call, before, Operation.ALTER_CONFIGS);
+        }
+    }
+
+    /** A node of an earlier release cannot read the endpoint. */
+    private void requireLevel(String subject, short needed) {
+        short level = services.metadata().image().featureLevel(RulesLevels.FEATURE);
+        if (level < needed) {
             orProblem(
                     new Rejection(
                             ErrorCode.UNSUPPORTED_VERSION,
-                            "inbound endpoints require %s level %d, but the cluster is at level %d: upgrade all nodes, then run `taffrail cluster finalize-upgrade`"
-                                    .formatted(RulesLevels.FEATURE, RulesLevels.INBOUND, level)));
-        }
-        orProblem(MirrorConfigs.writeRejection(image, id.topic()));
-        if (before != null) {
-            requireUnlessCreator(call, before, Operation.ALTER_CONFIGS);
+                            "%s require %s level %d, but the cluster is at level %d: upgrade all nodes, then run `taffrail cluster finalize-upgrade`"
+                                    .formatted(subject, RulesLevels.FEATURE, needed, level)));
         }
     }
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.body.RequestBody;
-import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -13,19 +13,17 @@ import io.taffrail.gateway.inbound.InboundConfig;
 import io.taffrail.gateway.inbound.InboundEvent;
 import io.taffrail.gateway.inbound.InboundResult;
 import io.taffrail.gateway.inbound.Sender;
-import io.taffrail.gateway.inbound.Signature;
+import io.taffrail.gateway.inbound.SenderResponse;
 import io.taffrail.gateway.inbound.Unverified;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.rest.write.ExpandedRecords;
 import io.taffrail.gateway.rest.write.KeyedSender;
 import io.taffrail.gateway.rest.write.ProduceRequest;
 import io.taffrail.gateway.rest.write.RecordPosition;
 import io.taffrail.gateway.rest.write.RequestHeaders;
 import io.taffrail.gateway.rest.write.RequestKey;
-import io.taffrail.gateway.rest.write.WriteTarget;
-import io.taffrail.gateway.tomcat.QueryTokenValve;
-import io.taffrail.kernel.access.Webhook;
+import io.taffrail.gateway.rest.write.WritePipeline;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -33,10 +31,10 @@ import io.taffrail.protocol.access.ClientQuotas;
 import io.taffrail.protocol.records.RecordHeader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,18 +51,19 @@ final class InboundDelivery {
     private static final int HEAP_PER_BYTE = 4;
 
     private static final int CHECK_BYTES_MAX = 256;
+
+    /** So many events of an array are written at once. */
+    private static final int EVENTS_AT_ONCE = 500;
+
     private static final String ENCODING = "content-encoding";
     private static final List<String> ALWAYS_KEPT = List.of("content-type", ENCODING);
 
     private final HttpCall call;
     private final InboundServices services;
-    private final InboundIndex index;
+    private final Verification verification;
     private final StrangerLimits limits;
     private final ClientQuotas rates;
     private InboundIndex.Entry entry;
-
-    /** Null until the request is verified. */
-    private @Nullable InboundEvent event;
 
     InboundDelivery(
             HttpCall call,
@@ -76,7 +75,7 @@ final class InboundDelivery {
         this.call = call;
         this.entry = entry;
         this.services = services;
-        this.index = index;
+        this.verification = new Verification(call, services, index, entry);
         this.limits = limits;
         this.rates = rates;
     }
@@ -87,19 +86,30 @@ final class InboundDelivery {
                         "no inbound endpoint has this URL: copy it from `taffrail inbound list`"));
     }
 
+    static void respond(HttpCall call, SenderResponse response) throws IOException {
+        byte[] body = response.body().getBytes(UTF_8);
+        call.response().setHeader("X-Content-Type-Options", "nosniff");
+        call.send(response.status(), response.mediaType(), body, body.length);
+    }
+
     void run() throws IOException, InterruptedException {
         Problem problem;
         try (var admission = limits.admission(entry.share())) {
             if (isSlacksCheck(admission)) {
                 admission.close();
                 limits.delayRejection(call);
-                report(InboundResult.Outcome.SETUP, 200, null, null);
-                call.send(200, "text/plain", new byte[0], 0);
+                setUp(SenderResponse.EMPTY);
                 return;
             }
-            byte[] body = verifiedBody(admission);
+            verification.checkHeaders();
+            requireWithinRate();
+            Verification.Verified verified = verification.read(admission, limitBytes());
+            entry = verification.entry();
+            entry.health().onVerified(services.clock().nowMs());
+            // Only verified requests count, so that a stranger cannot use up the sender's rate.
+            var _ = spend(1);
             long heapBytes =
-                    (long) HEAP_PER_BYTE * body.length
+                    (long) HEAP_PER_BYTE * verified.body().length
                             + (call.header(ENCODING) == null ? 0 : 2L * limitBytes());
             try (var _ =
                     heapBytes <= HEAP_PER_BYTE * HeldBytes.FIRST_BYTES
@@ -110,42 +120,125 @@ final class InboundDelivery {
                                     .atomic()
                                     .takeInProgress(heapBytes)) {
                 admission.close();
-                accept(body);
+                accept(verified);
                 return;
             }
         } catch (Unverified e) {
+            if (e.hasWrongSecret()) {
+                entry.health().onWrongSecret(services.clock().nowMs());
+            }
             problem = Problem.unauthorized(String.valueOf(e.getMessage()));
         } catch (ProblemException e) {
             problem = e.problem();
         }
-        reject(problem);
+        // Only the sender can exceed the rate.
+        if (verification.isAuthentic() || problem.status() == 429) {
+            reportRejection(InboundEvent.ofHeaders(entry.config(), call::header), problem, problem);
+        } else {
+            report(null, outcomeOf(problem), problem.status(), null, problem.detail());
+        }
+        limits.delayRejection(call);
+        call.problem(problem);
     }
 
-    private byte[] verifiedBody(StrangerLimits.Admission admission)
-            throws Unverified, IOException, InterruptedException {
-        Signature signature = entry.config().signature();
-        Signature.Claim claim =
-                signature == null ? null : signature.claim(call::header, services.clock().nowMs());
-        var _ = secrets();
-        if (signature == null) {
-            requireUrlSecret();
+    private void setUp(SenderResponse response) throws IOException {
+        report(null, InboundResult.Outcome.SETUP, response.status(), null, null);
+        respond(call, response);
+    }
+
+    private void accept(Verification.Verified verified) throws IOException, InterruptedException {
+        Sender sender = entry.config().sender();
+        byte[] content = decompressed(verified.body());
+        if (SenderResponse.toSetup(
+                        sender, call.request().getQueryString(), content, verified.secret())
+                instanceof SenderResponse setup) {
+            setUp(setup);
+            return;
         }
-        requireWithinRate();
-        byte[] body = admission.read(call.request(), limitBytes());
-        // A secret may have been revoked while the body arrived.
-        InboundIndex.Entry current = index.find(entry.endpoint().path());
-        if (current == null) {
-            throw unknownUrl();
+        SenderResponse success = SenderResponse.toEvents(sender, content);
+        Problem failure = null;
+        boolean areRepeated = true;
+        var portions =
+                InboundEvent.allOf(entry.config(), call::header, content)
+                        .gather(Gatherers.windowFixed(EVENTS_AT_ONCE))
+                        .iterator();
+        // An invalid event does not keep the others from being stored.
+        while (portions.hasNext() && (failure == null || !failure.retryable())) {
+            List<InboundEvent> events = portions.next();
+            try (var expanded = services.pipeline().expandedRecords()) {
+                List<WritePipeline.Pending> writes = write(events, verified.body(), expanded);
+                for (int i = 0; i < events.size(); i++) {
+                    try {
+                        areRepeated &= confirm(events.get(i), writes.get(i).await(), success);
+                    } catch (ProblemException e) {
+                        Problem sent = forSender(e.problem());
+                        reportRejection(events.get(i), e.problem(), sent);
+                        failure = failure != null && failure.retryable() ? failure : sent;
+                    }
+                }
+            }
         }
-        entry = current;
-        if (signature == null || claim == null) {
-            requireUrlSecret();
-        } else {
-            Objects.requireNonNull(entry.config().signature()).verify(claim, body, secrets());
+        if (failure != null) {
+            call.problem(failure);
+            return;
         }
-        // Only verified requests count, so that a stranger cannot use up the sender's rate.
-        var _ = spend(1);
-        return body;
+        if (areRepeated) {
+            call.response().setHeader(KeyedSender.REPLAYED, "true");
+        }
+        respond(call, success);
+    }
+
+    /** Returns whether an earlier request has stored the event. */
+    private boolean confirm(
+            InboundEvent event, WritePipeline.Stored stored, SenderResponse response) {
+        RecordPosition position = stored.position();
+        entry.health()
+                .onStored(
+                        report(
+                                event,
+                                stored.isRepeated()
+                                        ? InboundResult.Outcome.DUPLICATE
+                                        : InboundResult.Outcome.STORED,
+                                response.status(),
+                                position,
+                                event.omissions(entry.config())));
+        call.response().setHeader("Kafka-Partition", Integer.toString(position.partition()));
+        call.response().setHeader("Kafka-Offset", Long.toString(position.offset()));
+        return stored.isRepeated();
+    }
+
+    /** Starts one write for each event. */
+    private List<WritePipeline.Pending> write(
+            List<InboundEvent> events, byte[] body, ExpandedRecords expanded) {
+        CallerAccess creator = services.creator(entry.endpoint());
+        HttpCall.setCaller(call.request(), creator);
+        String obstacle = services.obstacle(entry.endpoint(), creator);
+        CallResult<TopicImage> topic = services.pipeline().topics().findWritable(topic(), creator);
+        List<WritePipeline.Pending> writes = new ArrayList<>();
+        for (InboundEvent event : events) {
+            byte[] identity = event.identity();
+            try {
+                if (obstacle != null) {
+                    throw new ProblemException(Problem.overloaded(obstacle));
+                }
+                writes.add(
+                        services.pipeline()
+                                .start(
+                                        call,
+                                        identity == null
+                                                ? null
+                                                : RequestKey.ofDelivery(
+                                                        entry.endpoint().path(), identity),
+                                        orProblem(topic),
+                                        expanded,
+                                        () -> record(event, body)));
+            } catch (ProblemException e) {
+                writes.add(() -> {
+                    throw e;
+                });
+            }
+        }
+        return writes;
     }
 
     private int limitBytes() {
@@ -164,7 +257,7 @@ final class InboundDelivery {
                 && call.header("X-Slack-Signature") == null
                 && announced > 0
                 && announced <= CHECK_BYTES_MAX
-                && InboundEvent.isSlacksCheck(admission.read(call.request(), CHECK_BYTES_MAX));
+                && SenderResponse.isSlacksCheck(admission.read(call.request(), CHECK_BYTES_MAX));
     }
 
     /** The bytes in which pointers are looked up. The record keeps the body as it was sent. */
@@ -176,30 +269,6 @@ final class InboundDelivery {
                             new ByteArrayInputStream(body), call.header(ENCODING), limitBytes());
         } catch (ProblemException unreadable) {
             return body;
-        }
-    }
-
-    private List<Webhook.Secret> secrets() throws Unverified {
-        List<Webhook.Secret> secrets = services.activeSecrets(entry.endpoint());
-        if (secrets.isEmpty()) {
-            throw new Unverified(
-                    "the endpoint has no secret yet: set the one that the sender has issued");
-        }
-        return secrets;
-    }
-
-    private void requireUrlSecret() throws Unverified {
-        String token = QueryTokenValve.token(call.request());
-        if (token == null) {
-            throw new Unverified(
-                    "the URL has no access_token: give the sender the whole URL, with its query");
-        }
-        if (secrets().stream()
-                .noneMatch(each ->
-                        MessageDigest.isEqual(
-                                token.getBytes(UTF_8), each.text().getBytes(UTF_8)))) {
-            throw new Unverified(
-                    "the access_token of the URL is wrong or was revoked: give the sender the current URL");
         }
     }
 
@@ -225,51 +294,6 @@ final class InboundDelivery {
                 services.clock().stopwatchMs());
     }
 
-    private void accept(byte[] body) throws IOException, InterruptedException {
-        InboundEvent verified = InboundEvent.of(entry.config(), call::header, decompressed(body));
-        event = verified;
-        byte[] response = verified.setupResponse();
-        if (response != null) {
-            report(InboundResult.Outcome.SETUP, 200, null, null);
-            call.send(200, "text/plain", response, response.length);
-            return;
-        }
-        RecordPosition position = write(verified, body);
-        boolean isRetry = call.response().containsHeader(KeyedSender.REPLAYED);
-        report(
-                isRetry ? InboundResult.Outcome.DUPLICATE : InboundResult.Outcome.STORED,
-                200,
-                position,
-                verified.omissions(entry.config()));
-        call.response().setHeader("Kafka-Partition", Integer.toString(position.partition()));
-        call.response().setHeader("Kafka-Offset", Long.toString(position.offset()));
-        // Slack would show a body to the user of a slash command.
-        call.send(200, "text/plain", new byte[0], 0);
-    }
-
-    private RecordPosition write(InboundEvent verified, byte[] body) throws InterruptedException {
-        CallerAccess creator = services.creator(entry.endpoint());
-        String obstacle = services.obstacle(entry.endpoint(), creator);
-        if (obstacle != null) {
-            throw new ProblemException(Problem.overloaded(obstacle));
-        }
-        HttpCall.setCaller(call.request(), creator);
-        TopicDirectory topics = services.pipeline().topics();
-        TopicImage topic = orProblem(topics.findWritable(topic(), creator));
-        byte[] id = verified.id();
-        return Objects.requireNonNull(
-                services.pipeline()
-                        .writeOne(
-                                call,
-                                id == null
-                                        ? null
-                                        : RequestKey.ofDelivery(entry.endpoint().path(), id),
-                                new WriteTarget(topics, topic(), creator, () -> topic),
-                                () -> record(verified, body),
-                                ProduceAcks.ALL,
-                                true));
-    }
-
     private NewRecord record(InboundEvent verified, byte[] body) {
         List<RecordHeader> headers = new ArrayList<>();
         if (verified.type() != null) {
@@ -281,6 +305,7 @@ final class InboundDelivery {
         RequestHeaders.keep(
                 call,
                 Stream.concat(ALWAYS_KEPT.stream(), entry.config().keptHeaders().stream())
+                        .filter(name -> verified.element() == null || !name.equals(ENCODING))
                         .distinct()
                         .toList(),
                 headers);
@@ -288,26 +313,28 @@ final class InboundDelivery {
                 call,
                 new NewRecord(
                         verified.key(),
-                        body,
+                        Objects.requireNonNullElse(verified.element(), body),
                         headers,
                         NewRecord.ANY_PARTITION,
                         services.clock().nowMs()));
     }
 
-    private void reject(Problem cause) throws IOException, InterruptedException {
-        Problem sent = event == null ? cause : forSender(cause);
-        InboundResult.Outcome outcome =
-                switch (sent.status()) {
-                    case 401 -> InboundResult.Outcome.UNAUTHORIZED;
-                    case 413 -> InboundResult.Outcome.TOO_LARGE;
-                    case 429 -> InboundResult.Outcome.THROTTLED;
-                    default -> InboundResult.Outcome.FAILED;
-                };
-        report(outcome, sent.status(), null, cause.detail());
-        if (event == null) {
-            limits.delayRejection(call);
+    private void reportRejection(InboundEvent event, Problem cause, Problem sent) {
+        InboundResult result = report(event, outcomeOf(sent), sent.status(), null, cause.detail());
+        // After 409, another request is storing the same event.
+        if (sent.status() != 409 && !services.isRejectionKnown(entry.endpoint())) {
+            entry.health()
+                    .onRejected(result, sent.retryable() && entry.config().sender().retries());
         }
-        call.problem(sent);
+    }
+
+    private static InboundResult.Outcome outcomeOf(Problem sent) {
+        return switch (sent.status()) {
+            case 401 -> InboundResult.Outcome.UNAUTHORIZED;
+            case 413 -> InboundResult.Outcome.TOO_LARGE;
+            case 429 -> InboundResult.Outcome.THROTTLED;
+            default -> InboundResult.Outcome.FAILED;
+        };
     }
 
     /** The cause names users and topics. The sender should retry whatever the owner can repair. */
@@ -327,24 +354,29 @@ final class InboundDelivery {
                 : Problem.overloaded(detail);
     }
 
-    private void report(
+    /**
+     * @param event null unless the request is authentic
+     */
+    private InboundResult report(
+            @Nullable InboundEvent event,
             InboundResult.Outcome outcome,
             int status,
             @Nullable RecordPosition position,
             @Nullable String reason) {
         services.onResult().accept(outcome);
-        entry.results()
-                .add(
-                        new InboundResult(
-                                services.clock().nowMs(),
-                                outcome,
-                                status,
-                                call.request().getRemoteAddr(),
-                                event == null ? null : InboundResult.shown(event.id()),
-                                event == null ? null : InboundResult.shown(event.type()),
-                                position == null ? null : position.partition(),
-                                position == null ? null : position.offset(),
-                                reason));
+        var result =
+                new InboundResult(
+                        services.clock().nowMs(),
+                        outcome,
+                        status,
+                        call.request().getRemoteAddr(),
+                        event == null ? null : InboundResult.shown(event.id()),
+                        event == null ? null : InboundResult.shown(event.type()),
+                        position == null ? null : position.partition(),
+                        position == null ? null : position.offset(),
+                        reason);
+        entry.results().add(result);
+        return result;
     }
 
     private String topic() {

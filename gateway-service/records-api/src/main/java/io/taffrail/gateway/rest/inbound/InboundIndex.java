@@ -3,21 +3,26 @@ package io.taffrail.gateway.rest.inbound;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.inbound.EndpointHealth;
 import io.taffrail.gateway.inbound.InboundConfig;
 import io.taffrail.gateway.inbound.RecentResults;
+import io.taffrail.gateway.webhook.WebhookSecrets;
 import io.taffrail.kernel.access.InboundEndpoint;
+import io.taffrail.protocol.wire.GatewayNoticesResponse.Notice;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Finds an endpoint by its URL, together with what this gateway keeps about it. Thread-safe. */
 public final class InboundIndex {
 
-    /** The results and the share outlive changes of the definition. */
+    /** The results, the health and the share outlive changes of the definition. */
     record Entry(
             InboundEndpoint endpoint,
             InboundConfig config,
             RecentResults results,
+            EndpointHealth health,
             StrangerLimits.Share share) {}
 
     private record Snapshot(
@@ -42,6 +47,28 @@ public final class InboundIndex {
         return (isCurrent ? known : refresh()).byPath().get(path);
     }
 
+    /**
+     * Notes the active secrets, so that a later change is recognized even without a request in
+     * between.
+     */
+    public void follow(long nowMs) {
+        refresh()
+                .byPath()
+                .values()
+                .forEach(entry ->
+                        entry.health()
+                                .follow(
+                                        WebhookSecrets.active(entry.endpoint().secrets(), nowMs),
+                                        nowMs));
+    }
+
+    public List<Notice> notices(long nowMs) {
+        follow(nowMs);
+        return snapshot.byPath().values().stream()
+                .flatMap(entry -> entry.health().notices(entry.endpoint().id(), nowMs).stream())
+                .toList();
+    }
+
     private synchronized Snapshot refresh() {
         Map<InboundEndpoint.Id, InboundEndpoint> endpoints = metadata.image().access().inbound();
         Map<String, Entry> byPath = new HashMap<>();
@@ -59,7 +86,12 @@ public final class InboundIndex {
         }
         InboundConfig config = InboundConfig.parse(endpoint.settings());
         return before == null
-                ? new Entry(endpoint, config, new RecentResults(), limits.newShare())
-                : new Entry(endpoint, config, before.results(), before.share());
+                ? new Entry(
+                        endpoint,
+                        config,
+                        new RecentResults(),
+                        new EndpointHealth(),
+                        limits.newShare())
+                : new Entry(endpoint, config, before.results(), before.health(), before.share());
     }
 }

@@ -4,6 +4,7 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.CallerPermissions;
 import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.clusterclient.Accounts;
+import io.taffrail.gateway.clusterclient.AuthorizedClients;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.inbound.InboundResult;
 import io.taffrail.gateway.rest.write.WritePipeline;
@@ -32,6 +33,7 @@ public record InboundServices(
         int nodeId,
         ClusterMetadata metadata,
         Accounts accounts,
+        AuthorizedClients clients,
         WritePipeline pipeline,
         CallerPermissions permissions,
         Supplier<Unauthenticated> unauthenticated,
@@ -84,6 +86,15 @@ public record InboundServices(
                                 && denial(each, creator(each), image) != null)
                 .map(InboundEndpoint::id)
                 .toList();
+    }
+
+    /** Whether an operator intends its rejections, or they have an alert of their own. */
+    boolean isRejectionKnown(InboundEndpoint endpoint) {
+        MetadataImage image = metadata.image();
+        return endpoint.isPaused()
+                || PassiveMode.isOn(image)
+                || MirrorConfigs.isMirrored(image, endpoint.id().topic())
+                || denial(endpoint, creator(endpoint), image) != null;
     }
 
     private @Nullable String denial(

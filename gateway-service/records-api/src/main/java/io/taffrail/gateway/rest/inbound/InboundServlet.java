@@ -1,11 +1,10 @@
 package io.taffrail.gateway.rest.inbound;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.route.RouteMatch;
 import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.inbound.InboundResult;
+import io.taffrail.gateway.inbound.SenderResponse;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.protocol.access.ClientQuotas;
 import java.io.IOException;
@@ -33,9 +32,10 @@ public final class InboundServlet extends RouteServlet {
 
     /** Some senders test a URL with GET or HEAD, unsigned, before they accept it. */
     private void check(HttpCall call, RouteMatch path) throws IOException, InterruptedException {
-        var _ = find(call, path);
-        byte[] text = "This URL accepts POST requests.\n".getBytes(UTF_8);
-        call.send(200, "text/plain", text, text.length);
+        InboundDelivery.respond(
+                call,
+                SenderResponse.toCheck(
+                        find(call, path).config().sender(), call.request().getQueryString()));
     }
 
     private InboundIndex.Entry find(HttpCall call, RouteMatch path) throws InterruptedException {

@@ -3,14 +3,10 @@ package io.taffrail.gateway.rest.inbound;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.inbound.InboundConfig;
 import io.taffrail.gateway.inbound.InboundResult;
-import io.taffrail.gateway.inbound.Sender;
 import io.taffrail.gateway.origin.ClientAddress;
-import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.rest.peer.PathSegment;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.kernel.access.InboundEndpoint;
-import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -21,7 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,13 +43,15 @@ final class InboundViews {
                         ? "the endpoint has no secret yet: give the URL to the sender, then run `taffrail inbound set %s %s --secret-file FILE` with the secret that it shows"
                                 .formatted(endpoint.id().topic(), endpoint.id().name())
                         : services.obstacle(endpoint, services.creator(endpoint));
-        long windowMs = config.idFrom() == null ? 0 : keysKeptMs();
+        var defaults = new SenderDefaults(services);
+        long windowMs = config.recognizesRetries() ? defaults.keysKeptMs() : 0;
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("topic", endpoint.id().topic());
         json.put("name", endpoint.id().name());
         json.put("url", ClientAddress.base(call.request()) + endpoint.path());
         json.put("path", endpoint.path());
         json.putAll(config.settings());
+        json.keySet().removeAll(InboundConfig.OF_ROWS);
         json.put(InboundConfig.KEEP_HEADERS, config.keptHeaders());
         json.put(InboundConfig.RATE_MAX, config.rateMax());
         json.put(InboundEndpoint.PAUSED, endpoint.isPaused());
@@ -62,7 +60,7 @@ final class InboundViews {
         json.put("state", problem == null ? "active" : "blocked");
         json.put("problem", problem);
         json.put("retry_window_ms", windowMs);
-        json.put("warning", warning(config, windowMs));
+        json.put("warning", defaults.warning(endpoint.id().topic(), config));
         return json;
     }
 
@@ -71,33 +69,10 @@ final class InboundViews {
         Map<String, @Nullable Object> json = describe(call, endpoint);
         String secret = endpoint.secrets().getFirst().text();
         json.put("secret", secret);
-        if (InboundConfig.parse(endpoint.settings()).sender() == Sender.URL) {
+        if (InboundConfig.parse(endpoint.settings()).hasSecretInUrl()) {
             json.put("url", json.get("url") + "?access_token=" + secret);
         }
         return json;
-    }
-
-    /** Negative if there is no limit. */
-    private long keysKeptMs() {
-        TopicDirectory topics = services.pipeline().topics();
-        return topics.image().topic(IdempotencyTopic.NAME) == null
-                ? IdempotencyTopic.RETENTION_MS
-                : topics.configs().topicLong(IdempotencyTopic.NAME, TopicConfigs.RETENTION_MS);
-    }
-
-    private static @Nullable String warning(InboundConfig config, long windowMs) {
-        if (config.idFrom() == null) {
-            return "a retry is stored again: set id_from to the sender's delivery id";
-        }
-        long periodMs = config.sender().retryPeriodMs();
-        return windowMs < 0 || windowMs > periodMs
-                ? null
-                : "a retry is recognized for %d hours, but this sender can retry for %d: run `taffrail topic alter %s -c retention.ms=%d`"
-                        .formatted(
-                                TimeUnit.MILLISECONDS.toHours(windowMs),
-                                TimeUnit.MILLISECONDS.toHours(periodMs),
-                                IdempotencyTopic.NAME,
-                                periodMs + TimeUnit.DAYS.toMillis(1));
     }
 
     /** Any gateway may have received a request, so each is queried. */
@@ -105,25 +80,33 @@ final class InboundViews {
             throws InterruptedException {
         InboundIndex.Entry entry = index.find(endpoint.path());
         List<JsonNode> results = new ArrayList<>();
+        Map<String, Long> counts = new TreeMap<>();
         if (entry != null) {
+            entry.results()
+                    .counts()
+                    .forEach((outcome, count) -> counts.put(outcome.label(), count));
             entry.results().all().forEach(each -> results.add(json(each)));
         }
         List<Integer> silent = new ArrayList<>();
         for (NodeImage gateway : services.metadata().image().gateways()) {
             if (peers.isPeer(gateway)
                     && !PeerClient.isForwarded(call)
-                    && !addResultsAt(gateway, call, endpoint.id(), results)) {
+                    && !addResultsAt(gateway, call, endpoint.id(), results, counts)) {
                 silent.add(gateway.id());
             }
         }
         results.sort(
                 Comparator.comparing((JsonNode each) -> Instant.parse(each.path("time").asString()))
                         .reversed());
-        return Map.of("results", results, "silent_gateways", silent);
+        return Map.of("results", results, "counts", counts, "silent_gateways", silent);
     }
 
     private boolean addResultsAt(
-            NodeImage peer, HttpCall call, InboundEndpoint.Id id, List<JsonNode> results)
+            NodeImage peer,
+            HttpCall call,
+            InboundEndpoint.Id id,
+            List<JsonNode> results,
+            Map<String, Long> counts)
             throws InterruptedException {
         String target =
                 "/topics/%s/inbound/%s/results"
@@ -137,7 +120,11 @@ final class InboundViews {
             if (response.statusCode() != 200) {
                 return false;
             }
-            JsonMapper.shared().readTree(response.body()).path("results").forEach(results::add);
+            JsonNode body = JsonMapper.shared().readTree(response.body());
+            body.path("results").forEach(results::add);
+            body.path("counts")
+                    .forEachEntry(
+                            (outcome, count) -> counts.merge(outcome, count.asLong(), Long::sum));
             return true;
         } catch (IOException e) {
             return false;

@@ -124,6 +124,13 @@ public final class StrangerLimits {
             return body;
         }
 
+        /** For a body that is verified without being held. It gets as much time as any other. */
+        InputStream stream(HttpServletRequest request) throws IOException, InterruptedException {
+            await(this::tryEnter);
+            await(() -> tryReserve(FIRST_BYTES));
+            return request.getInputStream();
+        }
+
         private byte[] readUpTo(InputStream in, int capacity)
                 throws IOException, InterruptedException {
             byte[] body = new byte[Math.min(capacity, FIRST_BYTES)];
@@ -183,7 +190,7 @@ public final class StrangerLimits {
             }
         }
 
-        private void endReading() {
+        void endReading() {
             synchronized (StrangerLimits.this) {
                 protectedUntilMs = Long.MAX_VALUE;
                 requireAdmitted();
@@ -234,7 +241,7 @@ public final class StrangerLimits {
         return new Admission(own);
     }
 
-    private static ProblemException tooLarge(int limitBytes) {
+    static ProblemException tooLarge(int limitBytes) {
         return new ProblemException(
                 Problem.tooLarge(
                         "the body has more than %d bytes: raise max.message.bytes of the topic, up to taffrail.gateway.body-bytes-max"

@@ -4,6 +4,7 @@ import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
@@ -84,6 +85,7 @@ public final class WebhookEndpoint {
         servlet.on("webhooks.put", uncached((call, path) -> put(call, id(path))));
         servlet.on("webhooks.delete", uncached((call, path) -> delete(call, id(path))));
         servlet.on("webhooks.rotate", uncached((call, path) -> rotate(call, id(path))));
+        servlet.on("webhooks.skip", uncached((call, path) -> skip(call, id(path))));
         servlet.on("webhooks.test", uncached((call, path) -> test(call, id(path))));
         servlet.on("webhooks.attempts", uncached((call, path) -> attempts(call, id(path))));
     }
@@ -110,6 +112,31 @@ public final class WebhookEndpoint {
         Webhook webhook = existing(id);
         if (!owners.forward(call, id)) {
             send(call, 200, WebhookViews.attempt(orProblem(workers.test(webhook))));
+        }
+    }
+
+    private void skip(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.READ);
+        var _ = existing(id);
+        QueueAdministration.requireNotMirrored(services.metadata().image(), id.topic(), id.group());
+        String partition = call.query("partition", "");
+        String offset = call.query("offset", "");
+        if (!partition.matches("\\d{1,9}") || !offset.matches("\\d{1,18}")) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "partition is '%s' and offset is '%s': use the numbers of the webhook's failing_record"
+                                    .formatted(partition, offset)));
+        }
+        if (!owners.forward(call, id)) {
+            var record = new WebhookRecordId(Integer.parseInt(partition), Long.parseLong(offset));
+            boolean isSkipped =
+                    orProblem(
+                            orProblem(services.directory())
+                                    .of(id.topic(), id.group(), call.caller().now())
+                                    .skip(record.partition(), record.offset())
+                                    .join());
+            workers.onSkipped(id, record);
+            send(call, 200, Map.of("skipped", isSkipped));
         }
     }
 

@@ -3,6 +3,8 @@ package io.taffrail.gateway.rest.webhook;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.rest.peer.PathSegment;
 import io.taffrail.gateway.rest.peer.PeerClient;
+import io.taffrail.gateway.webhook.FailingRecords;
+import io.taffrail.gateway.webhook.WebhookStatus;
 import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +32,28 @@ final class WebhookOwners {
 
     private static final String UNKNOWN = "unknown";
 
-    record Status(String state, @Nullable String problem) {}
+    record Status(String state, @Nullable String problem, @Nullable JsonNode failingRecord) {
+
+        Status(String state, @Nullable String problem) {
+            this(state, problem, null);
+        }
+
+        static Status of(WebhookStatus own) {
+            FailingRecords.Failing failing = own.failing();
+            return new Status(
+                    own.state().label(),
+                    own.problem(),
+                    failing == null
+                            ? null
+                            : JsonMapper.shared()
+                                    .createObjectNode()
+                                    .put("partition", failing.record().partition())
+                                    .put("offset", failing.record().offset())
+                                    .put(
+                                            "since",
+                                            Instant.ofEpochMilli(failing.sinceMs()).toString()));
+        }
+    }
 
     private final WebhookWorkers workers;
     private final PeerClient peers;
@@ -67,9 +91,7 @@ final class WebhookOwners {
                 all.put(
                         id,
                         workers.status(id)
-                                .fold(
-                                        own -> new Status(own.state().label(), own.problem()),
-                                        why -> new Status(UNKNOWN, why.message())));
+                                .fold(Status::of, why -> new Status(UNKNOWN, why.message())));
                 continue;
             }
             if (!byPeer.containsKey(owner.id())) {
@@ -102,9 +124,8 @@ final class WebhookOwners {
                         new Webhook.Id(each.path("topic").asString(), each.path("name").asString()),
                         new Status(
                                 each.path("state").asString(),
-                                each.hasNonNull("problem")
-                                        ? each.get("problem").asString()
-                                        : null));
+                                each.hasNonNull("problem") ? each.get("problem").asString() : null,
+                                each.get("failing_record")));
             }
         }
         return found;

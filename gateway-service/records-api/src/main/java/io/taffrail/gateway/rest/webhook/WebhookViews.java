@@ -149,6 +149,7 @@ final class WebhookViews {
         json.put("gateway", gateway == PartitionImage.NO_COORDINATOR ? null : gateway);
         json.put("state", status.state());
         json.put("problem", status.problem());
+        json.put("failing_record", status.failingRecord());
         json.put("queue", null);
         return json;
     }

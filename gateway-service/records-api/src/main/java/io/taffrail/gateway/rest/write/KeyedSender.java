@@ -22,6 +22,7 @@ import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
@@ -70,7 +71,16 @@ public final class KeyedSender {
             RequestKey key,
             TopicImage topic,
             Supplier<CallResult<AtomicWrite>> validation) {
-        return send(
+        return finish(call, start(call, key, topic, validation));
+    }
+
+    /** The result waits for the commit, and leaves the response unchanged. */
+    Supplier<Written> start(
+            HttpCall call,
+            RequestKey key,
+            TopicImage topic,
+            Supplier<CallResult<AtomicWrite>> validation) {
+        return start(
                 call,
                 () ->
                         key.finish(
@@ -90,7 +100,9 @@ public final class KeyedSender {
             RequestKey key,
             AtomicWrite requested,
             Supplier<CallResult<AtomicWrite>> validation) {
-        return send(call, () -> key.finish(call.caller(), topicIds(requested)), validation);
+        return finish(
+                call,
+                start(call, () -> key.finish(call.caller(), topicIds(requested)), validation));
     }
 
     private List<String> topicIds(AtomicWrite write) {
@@ -110,7 +122,7 @@ public final class KeyedSender {
      * @param validation uses the current schemas and settings, which may reject records that an
      *     earlier request with this key has written
      */
-    private RecordPositions send(
+    private Supplier<Written> start(
             HttpCall call, Supplier<Hashes> hashing, Supplier<CallResult<AtomicWrite>> validation) {
         AtomicWrite write;
         try {
@@ -120,22 +132,28 @@ public final class KeyedSender {
                 throw invalid;
             }
             Hashes hashes = hashing.get();
-            return replay(
-                    call,
+            Written earlier =
                     findLegacy(call, hashes)
                             .or(() -> orProblem(writes.find(current(hashes)).join()))
-                            .orElseThrow(() -> invalid));
+                            .orElseThrow(() -> invalid);
+            onRepeated.run();
+            return () -> earlier;
         }
         Hashes hashes = hashing.get();
-        Written written =
+        CompletableFuture<CallResult<Written>> result =
                 findLegacy(call, hashes)
-                        .orElseGet(() -> orProblem(writes.write(current(hashes), write).join()));
-        if (written.isRepeated()) {
-            return replay(call, written);
-        }
-        recordsIn.accept(write.records().size());
-        call.caller().recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
-        return written.places();
+                        .map(found -> CompletableFuture.completedFuture(CallResult.of(found)))
+                        .orElseGet(() -> writes.write(current(hashes), write));
+        return () -> {
+            Written written = orProblem(result.join());
+            if (written.isRepeated()) {
+                onRepeated.run();
+            } else {
+                recordsIn.accept(write.records().size());
+                call.caller().recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
+            }
+            return written;
+        };
     }
 
     /** Below that feature level, gateways of earlier releases must also be able to find the key. */
@@ -158,9 +176,11 @@ public final class KeyedSender {
         return isOfAnotherCaller ? Optional.empty() : orProblem(found);
     }
 
-    private RecordPositions replay(HttpCall call, Written written) {
-        onRepeated.run();
-        call.response().setHeader(REPLAYED, "true");
+    private static RecordPositions finish(HttpCall call, Supplier<Written> write) {
+        Written written = write.get();
+        if (written.isRepeated()) {
+            call.response().setHeader(REPLAYED, "true");
+        }
         return written.places();
     }
 

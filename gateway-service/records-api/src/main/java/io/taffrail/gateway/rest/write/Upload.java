@@ -45,11 +45,17 @@ final class Upload {
         this.response = new UploadResponse(call, body, timing, okStatus, format, reports, unread);
     }
 
-    void run(Reader reader) throws IOException, InterruptedException {
+    /**
+     * @param onAbandoned runs if the client has left after an early status
+     */
+    void run(Reader reader, Runnable onAbandoned) throws IOException, InterruptedException {
         response.open();
         try (var _ = RequestConnection.suspendWriteTimeout()) {
             Thread.ofVirtual().name("upload-results").start(reports::run);
             read(reader, Thread.ofVirtual().name("upload-response").start(response::run));
+        }
+        if (response.isAbandoned()) {
+            onAbandoned.run();
         }
         response.requireComplete();
     }

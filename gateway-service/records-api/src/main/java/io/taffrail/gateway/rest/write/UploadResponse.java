@@ -39,6 +39,7 @@ final class UploadResponse {
     private final boolean isCurl;
 
     private volatile @Nullable IOException failure;
+    private volatile boolean hasStartedEarly;
 
     UploadResponse(
             HttpCall call,
@@ -76,7 +77,7 @@ final class UploadResponse {
             if (timing == ResultTiming.STREAM) {
                 sendResults();
             } else if (timing == ResultTiming.AUTO
-                    && (isCurl ? awaitSlowStart() : awaitPauseBeforeSecondLine())) {
+                    && (isCurl ? awaitSlowStart() : awaitPauseAfterFirstLine())) {
                 startEarly();
                 if (!sendResults().isSuccess()) {
                     // The client did not request an early status, and may check nothing else.
@@ -110,12 +111,15 @@ final class UploadResponse {
     }
 
     /** False once a second line or the end has arrived. */
-    private boolean awaitPauseBeforeSecondLine() throws InterruptedException {
+    private boolean awaitPauseAfterFirstLine() throws InterruptedException {
         long read = WatchedBody.NOT_WAITING;
         int silentSteps = 0;
         while (silentSteps < PAUSE_STEPS && reports.staysWithin(1, STEP)) {
             long before = read;
-            read = body.waitingRead();
+            read =
+                    body.isAtLineEnd() && !reports.staysWithin(0, Duration.ZERO)
+                            ? body.waitingRead()
+                            : WatchedBody.NOT_WAITING;
             silentSteps =
                     read == WatchedBody.NOT_WAITING ? 0 : read == before ? silentSteps + 1 : 1;
         }
@@ -133,7 +137,13 @@ final class UploadResponse {
         return waitingSteps == PAUSE_STEPS;
     }
 
+    /** Whether the client may have taken the status for that of the whole body. */
+    boolean isAbandoned() {
+        return hasStartedEarly && !isCurl && body.isBroken();
+    }
+
     private void startEarly() throws IOException {
+        hasStartedEarly = true;
         start(200);
         HttpCall.disableProxyBuffering(call.response());
         call.response().flushBuffer();

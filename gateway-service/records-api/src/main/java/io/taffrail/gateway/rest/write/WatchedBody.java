@@ -13,6 +13,8 @@ final class WatchedBody extends FilterInputStream {
     static final long NOT_WAITING = 0;
 
     private long reads;
+    private volatile boolean isAtLineEnd;
+    private volatile boolean isBroken;
     private volatile long waitingRead = NOT_WAITING;
 
     WatchedBody(InputStream body) {
@@ -22,6 +24,15 @@ final class WatchedBody extends FilterInputStream {
     /** Identifies the read that is waiting for the client, or returns {@link #NOT_WAITING}. */
     long waitingRead() {
         return waitingRead;
+    }
+
+    boolean isAtLineEnd() {
+        return isAtLineEnd;
+    }
+
+    /** Whether the connection has ended before the body. */
+    boolean isBroken() {
+        return isBroken;
     }
 
     @Override
@@ -34,7 +45,14 @@ final class WatchedBody extends FilterInputStream {
     public int read(byte[] bytes, int offset, int length) throws IOException {
         waitingRead = ++reads;
         try {
-            return in.read(bytes, offset, length);
+            int count = in.read(bytes, offset, length);
+            if (count > 0) {
+                isAtLineEnd = bytes[offset + count - 1] == '\n';
+            }
+            return count;
+        } catch (IOException e) {
+            isBroken = true;
+            throw e;
         } finally {
             waitingRead = NOT_WAITING;
         }

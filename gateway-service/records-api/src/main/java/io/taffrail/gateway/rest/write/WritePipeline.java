@@ -9,6 +9,7 @@ import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
@@ -64,6 +65,7 @@ public final class WritePipeline {
     private final RequestMemory memory;
     private final long storedBytesMax;
     private final ResultTiming defaultTiming;
+    private final AbandonedUploads abandoned;
     private final IntConsumer recordsIn;
 
     /**
@@ -79,7 +81,9 @@ public final class WritePipeline {
             BodyReader bodies,
             HttpStreams streams,
             ResultTiming defaultTiming,
+            AbandonedUploads abandoned,
             IntConsumer recordsIn) {
+        this.abandoned = abandoned;
         this.streams = streams;
         this.defaultTiming = defaultTiming;
         this.topics = topics;
@@ -250,21 +254,28 @@ public final class WritePipeline {
             int okStatus = acks == ProduceAcks.NONE || RequestDelays.areIn(call) ? 202 : 200;
             var body = new WatchedBody(text);
             new Upload(call, body, timing, okStatus, format, streams.spool())
-                    .run(reports -> {
-                        try (var record = new GrowingRecord(memory)) {
-                            var out =
-                                    new StreamWriter(
-                                            topics,
-                                            producer,
-                                            call.caller(),
-                                            topic,
-                                            acks,
-                                            reports,
-                                            RequestHeaders.tracing(call),
-                                            recordsIn);
-                            parser.read(body, record, out);
-                        }
-                    });
+                    .run(
+                            reports -> {
+                                try (var record = new GrowingRecord(memory)) {
+                                    var out =
+                                            new StreamWriter(
+                                                    topics,
+                                                    producer,
+                                                    call.caller(),
+                                                    topic,
+                                                    acks,
+                                                    reports,
+                                                    RequestHeaders.tracing(call),
+                                                    recordsIn);
+                                    parser.read(body, record, out);
+                                }
+                            },
+                            () -> {
+                                if (ResultTiming.requested(call, defaultTiming)
+                                        != ResultTiming.STREAM) {
+                                    abandoned.add(topic.name(), call.request().getRemoteAddr());
+                                }
+                            });
         }
     }
 
@@ -287,6 +298,50 @@ public final class WritePipeline {
             recordsIn.accept(positions.count());
             return positions;
         }
+    }
+
+    /** A record that is in its topic. */
+    public record Stored(RecordPosition position, boolean isRepeated) {}
+
+    /** A write in progress. */
+    @FunctionalInterface
+    public interface Pending {
+        /**
+         * @throws ProblemException if the record is rejected
+         */
+        Stored await() throws InterruptedException;
+    }
+
+    /**
+     * Like {@link #writeOne}, for a request whose records each have a key of their own, or none.
+     */
+    public Pending start(
+            HttpCall call,
+            @Nullable RequestKey key,
+            TopicImage topic,
+            ExpandedRecords expanded,
+            Supplier<NewRecord> given) {
+        Supplier<List<NewRecord>> records =
+                () -> List.of(RequestHeaders.tracing(call).apply(given.get()));
+        if (key == null) {
+            List<NewRecord> only = records.get();
+            AwaitedDeliveries delivery = send(call.caller(), topic, only, ProduceAcks.ALL);
+            return () -> {
+                RecordPosition position = RecordPosition.await(delivery, only.getFirst());
+                recordsIn.accept(1);
+                return new Stored(position, false);
+            };
+        }
+        Supplier<Written> write =
+                keyed.start(
+                        call,
+                        key,
+                        topic,
+                        () -> validator.admit(call.caller(), topic, records.get(), expanded));
+        return () -> {
+            Written written = write.get();
+            return new Stored(RecordPosition.first(written.places()), written.isRepeated());
+        };
     }
 
     /** Creates the topic of the idempotency keys, so that the first write need not wait for it. */
