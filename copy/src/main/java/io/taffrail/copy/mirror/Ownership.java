@@ -25,10 +25,6 @@ record Ownership(MetadataImage target, SortedSet<String> moved, SortedSet<String
      */
     static Ownership read(Clusters clusters, StatusLog log) throws IOException {
         Layout source = clusters.source().layout();
-        // A passive source serves no clients, so what began as a drill is a failover.
-        boolean hasDrills =
-                clusters.source().isTaffrail()
-                        && !PassiveMode.isOn(clusters.primary().router().image());
         Router.Metadata target = clusters.router().refresh();
         var ownership = new Ownership(target.image(), new TreeSet<>(), new TreeSet<>());
         for (MirroredTopic topic : MirroredTopic.allIn(target)) {
@@ -36,11 +32,16 @@ record Ownership(MetadataImage target, SortedSet<String> moved, SortedSet<String
                 ownership.mirrored.add(topic.name());
             } else if (topic.isFrom(source)
                     && !MirroredTopic.hasStopped(log.statuses().get(topic.image().id()))
-                    && !(hasDrills && PromotedTopics.isDrill(log, topic))) {
+                    && !(PromotedTopics.isDrill(log, topic) && isKnownActive(clusters))) {
                 ownership.moved.add(topic.name());
             }
         }
         return ownership;
+    }
+
+    /** A passive source serves no clients, so what began as a drill is a failover. */
+    private static boolean isKnownActive(Clusters clusters) throws IOException {
+        return clusters.primary().read() instanceof MetadataImage image && !PassiveMode.isOn(image);
     }
 
     /** Whether the source owns what belongs to no topic, such as users. */

@@ -114,10 +114,12 @@ public final class Promotion {
         var checks = new PromotionChecks(clusters, options, plan);
         if (plan.topics().isEmpty()) {
             if (!isDryRun) {
-                new Handover(clusters, options, plan).finish();
                 confirm(plan, Map.of());
             }
             judge.require(checks.topics());
+            if (!isDryRun) {
+                new Handover(clusters, options, plan).finish();
+            }
             return List.of();
         }
         try (var handover = new Handover(clusters, options, plan)) {

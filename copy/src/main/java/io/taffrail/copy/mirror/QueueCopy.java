@@ -211,6 +211,7 @@ final class QueueCopy {
         if (image != null) {
             plan.planUnstarted(
                     image,
+                    ownership.isWithSource(),
                     group ->
                             options.selectsGroup(group)
                                     && !source.settings().containsKey(group)

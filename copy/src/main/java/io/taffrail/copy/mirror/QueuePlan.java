@@ -147,23 +147,30 @@ final class QueuePlan {
 
     /**
      * Follows the settings of the queues that have no progress yet, which decide where they start.
+     *
+     * @param isWithSource false once the target may have workers of its own
      */
-    void planUnstarted(MetadataImage source, Predicate<String> isUnstarted) {
+    void planUnstarted(MetadataImage source, boolean isWithSource, Predicate<String> isUnstarted) {
         Set<String> groups = new TreeSet<>(source.configuredNames(ConfigResource.Type.GROUP));
         groups.addAll(target.configuredNames(ConfigResource.Type.GROUP));
+        groups.removeIf(isUnstarted.negate().or(Webhook.Id::isGroup));
         for (String group : groups) {
-            ConfigResource resource = ConfigResource.group(group);
-            if (isUnstarted.test(group)
-                    && !Webhook.Id.isGroup(group)
-                    && (isCopy(group) || target.configs(resource).isEmpty())) {
-                Map<String, String> wanted = new TreeMap<>(source.configs(resource));
-                boolean isQueue =
-                        wanted.keySet().stream()
-                                .anyMatch(name ->
-                                        name.startsWith("share.")
-                                                || name.equals(ShareConfigs.DEAD_LETTER_TOPIC));
-                wanted.put(MirrorConfigs.SOURCE, sourceClusterId);
+            Map<String, String> wanted = new TreeMap<>(source.configs(ConfigResource.group(group)));
+            Map<String, String> own = new TreeMap<>(target.configs(ConfigResource.group(group)));
+            boolean isQueue =
+                    wanted.keySet().stream()
+                            .anyMatch(name ->
+                                    name.startsWith("share.")
+                                            || name.equals(ShareConfigs.DEAD_LETTER_TOPIC));
+            boolean isFollowed = isWithSource && (isCopy(group) || own.isEmpty());
+            wanted.put(MirrorConfigs.SOURCE, sourceClusterId);
+            own.put(MirrorConfigs.SOURCE, sourceClusterId);
+            if (isFollowed) {
                 settings.addAll(changes(group, isQueue ? wanted : Map.of()));
+            } else if (isQueue && !own.equals(wanted)) {
+                problems.add(
+                        "Queue %s has its own settings in the target. Make them equal to the source's, or add --exclude-groups %s."
+                                .formatted(group, group));
             }
         }
     }

@@ -112,8 +112,13 @@ final class TopicCopy {
                         .toList();
         var plan = new TopicPlan(source, topics, clusters.source().settings(described), target);
         plan.omitted.putAll(omitted);
-        for (MirroredTopic topic : plan.promoted) {
-            if (PromotedTopics.isDrill(log, topic) && clusters.source().isTaffrail()) {
+        for (MirroredTopic topic : MirroredTopic.allIn(target)) {
+            if (topic.isFrom(source)
+                    && topic.isPromoted()
+                    && isSelected.test(topic.name())
+                    && !MirroredTopic.hasStopped(log.statuses().get(topic.image().id()))
+                    && PromotedTopics.isDrill(log, topic)
+                    && clusters.source().isTaffrail()) {
                 plan.omitted.put(
                         topic.name(), "it was promoted for a drill. " + remedy(topic.name()));
             }

@@ -490,6 +490,59 @@ class PromotionTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theTargetsOwnSettingsOfAnUnstartedQueueStayAndAreReported(boolean hasMoved) {
+        afterTheFirstCopy(() -> {
+            startQueueAt(source, "latest");
+            if (hasMoved) {
+                promotion(only(SCRATCH)).promote(0, 2, false);
+            }
+            startQueueAt(target, "earliest");
+
+            whileMirroring(ALL, () -> awaitNote("Queue workers has its own settings"));
+
+            assertThat(target.image().configs(ConfigResource.group("workers")))
+                    .containsEntry(ShareConfigs.OFFSET_RESET, "earliest");
+        });
+    }
+
+    @Test
+    void aDrillIsReportedAfterItsOriginalIsDeleted() {
+        afterTheFirstCopy(() -> {
+            ForcedPromotion.promote(target.connect(), only(SCRATCH), newRun(), notes::add, false);
+            delete(source, SCRATCH);
+
+            requireRejection(ALL, "promoted for a drill");
+        });
+    }
+
+    @Test
+    void aRejectedRepetitionLeavesTheSourcesEndpointsRunning() {
+        afterTheFirstCopy(() -> {
+            new OperatedCluster(source).toggleEndpoint(SCRATCH);
+            force(target.connect());
+            append(SCRATCH);
+
+            assertThatThrownBy(() -> promotion(ALL).promote(0, 2, false))
+                    .hasMessageContaining("has changed in the source");
+
+            assertThat(router(source).image().access().inbound().values())
+                    .singleElement()
+                    .matches(endpoint -> !endpoint.isPausedForStandby());
+        });
+    }
+
+    private void startQueueAt(Site site, String position) {
+        new Administration(router(site))
+                .importMetadata(
+                        List.of(
+                                new ConfigChanged(
+                                        ConfigResource.group("workers"),
+                                        ShareConfigs.OFFSET_RESET,
+                                        position)));
+    }
+
     /** Runs the test in virtual time, once each topic has one copied record and no mirror runs. */
     private void afterTheFirstCopy(Runnable test) {
         afterTheFirstCopy(Release.TAFFRAIL, test);

@@ -107,7 +107,9 @@ final class SecuredCluster implements AutoCloseable {
     }
 
     JsonNode json(String line) {
-        return JsonMapper.shared().readTree(run(line + " --format json"));
+        // Kafka clients in this process log to the captured stream.
+        String output = run(line + " --format json").replaceAll("(?m)^\\d\\d:\\d\\d:.*$", "");
+        return JsonMapper.shared().readTree(output);
     }
 
     /** As the administrator. */

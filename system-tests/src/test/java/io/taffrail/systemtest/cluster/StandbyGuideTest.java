@@ -155,7 +155,7 @@ class StandbyGuideTest {
             awaitCurrent(rebuilt);
             standby.run("cluster mode passive");
             assertThat(rebuilt.run("mirror promote " + from(standby)))
-                    .contains("cluster mode active", "promoted 3 topics");
+                    .contains("promoted 3 topics");
         }
         assertThat(rebuilt.send("", "POST", inbound, "third").statusCode()).isEqualTo(200);
         soon().until(() -> delivered.contains("third"));
