@@ -615,3 +615,16 @@ tests:
       - expr: ALERTS
         eval_time: 190m
         exp_samples: []
+
+  - name: failed deliveries are reported once for all gateways
+    interval: 1m
+    input_series:
+      - {series: 'taffrail_delivery_problems{instance="a", type="inbound_rejected"}', values: "1x5"}
+      - {series: 'taffrail_delivery_problems{instance="b", type="inbound_rejected"}', values: "2x5"}
+      - {series: 'taffrail_delivery_problems{instance="a", type="webhook_failing"}', values: "0x5"}
+    promql_expr_test:
+      - expr: ALERTS
+        eval_time: 3m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TaffrailDeliveriesFail", alertstate="firing", severity="warning", type="inbound_rejected"}'
+            value: 1

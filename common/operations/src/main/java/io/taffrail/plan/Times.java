@@ -88,7 +88,7 @@ public final class Times {
         }
         long durationMs;
         try {
-            durationMs = Duration.parse(text).toMillis();
+            durationMs = Duration.parse(text).plusNanos(999_999).toMillis();
         } catch (DateTimeException | ArithmeticException e) {
             return null;
         }

@@ -278,7 +278,9 @@ class EventPathTest {
 
     @Test
     void aFailingRecordIsSkippedAndABlockedWebhookIsReported() throws Exception {
-        cluster.call("POST", "/topics/crashes/records", "1");
+        String large = "x".repeat(9_000_000);
+        cluster.run("topic create crashes -c max.message.bytes=10000000");
+        cluster.call("POST", "/topics/crashes/records", "'" + large + "'");
         String path = webhook("crashes", 502, "");
         soon().until(() -> json("GET", path, "").at("/failing_record/offset").asInt(-1) == 0);
         awaitProblems("webhook_blocked", 0);
@@ -320,13 +322,14 @@ class EventPathTest {
         }
         cluster.run("topic alter __scheduled.timers -c schedule.paused=true");
         soon().until(() -> cluster.call("GET", "/topics/timers/scheduled", "").contains("paused"));
-        for (String id : List.of("kept", "replaced", "other")) {
+        for (String id : List.of("spared", "kept", "replaced", "other")) {
             cluster.call("POST", records + "?deliver_after=0&deliver_id=" + id, "'" + id + "'");
         }
         Callable<List<String>> delivered =
                 () -> json("GET", records + "?from=earliest", "").findValuesAsString("value");
-        try (var aborting = replace("kept");
-                var committing = replace("replaced")) {
+        try (var aborting = replace("kept", "new kept");
+                var cancelling = replace("spared", null);
+                var committing = replace("replaced", "new replaced")) {
             cluster.run("topic alter __scheduled.timers -c schedule.paused=false");
 
             soon().until(delivered, List.of("other")::equals);
@@ -336,24 +339,25 @@ class EventPathTest {
                                     .asBoolean())
                     .isTrue();
             assertThat(json("GET", "/topics/timers/scheduled", "").findValuesAsString("state"))
-                    .containsExactly("pending", "pending");
+                    .containsExactly("pending", "pending", "pending");
 
             aborting.abortTransaction();
+            cancelling.abortTransaction();
             committing.commitTransaction();
         }
         soon().untilAsserted(() ->
                 assertThat(delivered.call())
-                        .containsExactlyInAnyOrder("other", "kept", "new replaced"));
+                        .containsExactlyInAnyOrder("other", "spared", "kept", "new replaced"));
     }
 
-    private static KafkaProducer<String, String> replace(String id) throws Exception {
+    private static KafkaProducer<String, String> replace(String id, String value) throws Exception {
         Properties settings = cluster.kafka();
         settings.putAll(Map.of("transactional.id", id, "transaction.timeout.ms", "600000"));
         var producer =
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
         producer.initTransactions();
         producer.beginTransaction();
-        var record = new ProducerRecord<>("__scheduled.timers", id, "new " + id);
+        var record = new ProducerRecord<>("__scheduled.timers", id, value);
         record.headers().add("deliver-at", "2020-01-01T00:00:00Z".getBytes(UTF_8));
         producer.send(record).get();
         return producer;

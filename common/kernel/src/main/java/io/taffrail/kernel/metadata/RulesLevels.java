@@ -12,7 +12,7 @@ public record RulesLevels(short min, short max) {
     /** The name of the feature that holds the level. */
     public static final String FEATURE = "taffrail.rules";
 
-    /** What this build supports. docs/guides/upgrade.md lists what each level enables. */
+    /** What this build supports. docs/reference/feature-levels.md lists what each level enables. */
     public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 10);
 
     /** The level from which gateways coordinate groups. */
@@ -147,6 +147,9 @@ public record RulesLevels(short min, short max) {
      * webhook can skip a record or have a chosen limit of 10 attempts.
      */
     public static final short DELIVERY_NOTICES = 10;
+
+    /** From this level on, the tombstone of a delivery differs from that of a producer. */
+    public static final short MARKED_RELEASES = 10;
 
     public boolean includes(short level) {
         return level >= min && level <= max;

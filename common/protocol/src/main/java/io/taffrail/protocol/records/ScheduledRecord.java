@@ -38,6 +38,9 @@ public record ScheduledRecord(
     /** Marks the tombstone of a cancellation that came in time. */
     public static final String CANCELLED = "deliver-cancelled";
 
+    /** Marks the tombstone of a delivery. */
+    private static final String RELEASED = "deliver-released";
+
     public static final long NO_TIME = -1;
 
     /** November 2286. A larger number is probably in a finer unit. */
@@ -51,6 +54,7 @@ public record ScheduledRecord(
 
     private static final ByteBuffer AT_BYTES = UTF_8.encode(AT);
     private static final ByteBuffer CANCELLED_BYTES = UTF_8.encode(CANCELLED);
+    private static final ByteBuffer RELEASED_BYTES = UTF_8.encode(RELEASED);
     private static final byte[] TRUE = "true".getBytes(UTF_8);
     private static final int QUOTED_CHARS_MAX = 64;
 
@@ -101,6 +105,14 @@ public record ScheduledRecord(
 
     public static boolean isCancellation(BatchReader tombstone) {
         return LastHeader.of(tombstone, CANCELLED_BYTES) != null;
+    }
+
+    public static boolean isRelease(BatchReader tombstone) {
+        return LastHeader.of(tombstone, RELEASED_BYTES) != null;
+    }
+
+    public static List<RecordHeader> releaseHeaders() {
+        return List.of(new RecordHeader(RELEASED, TRUE));
     }
 
     public static List<RecordHeader> cancellationHeaders() {

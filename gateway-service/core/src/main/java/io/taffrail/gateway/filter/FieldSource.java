@@ -1,5 +1,7 @@
 package io.taffrail.gateway.filter;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.JsonText;
 import java.nio.ByteBuffer;
@@ -92,15 +94,17 @@ public final class FieldSource {
                 : Arrays.copyOfRange(json, start, end);
     }
 
-    /** The JSON without the value at this pointer. The result need not be valid JSON. */
+    /** The JSON with null in place of the value at this pointer. */
     public byte[] without(byte[] json) {
         int start = finder == null ? JsonPointer.NOT_FOUND : finder.find(json, 0, json.length);
         if (start == JsonPointer.NOT_FOUND) {
             return json;
         }
         int end = JsonScanner.endOfValue(json, start, json.length);
-        return ByteBuffer.allocate(json.length - (end - start))
+        byte[] nothing = "null".getBytes(UTF_8);
+        return ByteBuffer.allocate(json.length - (end - start) + nothing.length)
                 .put(json, 0, start)
+                .put(nothing)
                 .put(json, end, json.length - end)
                 .array();
     }

@@ -10,6 +10,7 @@ record Change(Kind kind, long dueMs, long offset, KeyHash key) {
     enum Kind {
         VALUE,
         TOMBSTONE,
+        RELEASE,
         CANCELLATION
     }
 
@@ -25,7 +26,9 @@ record Change(Kind kind, long dueMs, long offset, KeyHash key) {
                         record.offset(),
                         KeyHash.of(record))
                 : new Change(
-                        ScheduledRecord.isCancellation(record) ? Kind.CANCELLATION : Kind.TOMBSTONE,
+                        ScheduledRecord.isCancellation(record)
+                                ? Kind.CANCELLATION
+                                : ScheduledRecord.isRelease(record) ? Kind.RELEASE : Kind.TOMBSTONE,
                         0,
                         record.offset(),
                         KeyHash.of(record));

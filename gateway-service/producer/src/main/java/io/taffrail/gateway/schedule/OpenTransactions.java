@@ -123,6 +123,10 @@ final class OpenTransactions {
                 change -> change.offset() < beforeOffset && change.kind() != Change.Kind.VALUE);
     }
 
+    boolean haveReleased(KeyHash key) {
+        return anyMatch(key, change -> change.kind() == Change.Kind.RELEASE);
+    }
+
     private boolean anyMatch(KeyHash key, Predicate<Change> condition) {
         for (Writes writes : byProducer.values()) {
             if (writes.find(key) instanceof Change change && condition.test(change)) {

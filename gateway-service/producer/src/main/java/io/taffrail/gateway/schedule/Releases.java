@@ -10,11 +10,13 @@ import io.taffrail.gateway.transaction.ClaimingProducer;
 import io.taffrail.gateway.transaction.ClaimingProducer.Failure;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.KeyHash;
+import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.protocol.records.ScheduledRecord;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -215,9 +217,9 @@ final class Releases {
             index.releaseHeld();
         }
         Entry first = mayRelease ? index.first() : null;
-        // The end of a transaction wakes it, if that may release or cancel the first record.
+        // The end of a transaction wakes it, if that may release the first record.
         long untilDueMs =
-                first == null || isBeingRemoved(first.key())
+                first == null || isBeingReleased(first.key())
                         ? POLL_MS
                         : first.dueMs() - ports.clock().nowMs();
         List<Cancellations.Request> requests = cancellations.next(this::isBeingRemoved);
@@ -240,6 +242,15 @@ final class Releases {
 
     private boolean isBeingRemoved(KeyHash key) {
         return log.open().haveRemoved(key, Long.MAX_VALUE);
+    }
+
+    private boolean isBeingReleased(KeyHash key) {
+        return areReleasesMarked() ? log.open().haveReleased(key) : isBeingRemoved(key);
+    }
+
+    private boolean areReleasesMarked() {
+        return ports.topics().image().featureLevel(RulesLevels.FEATURE)
+                >= RulesLevels.MARKED_RELEASES;
     }
 
     private void wakeIn(long delayMs) {
@@ -331,7 +342,7 @@ final class Releases {
         // A former owner's transaction can still abort, and no record may overtake its records.
         List<Entry> due =
                 index.due(ports.clock().nowMs(), GROUP_RECORDS_MAX).stream()
-                        .takeWhile(entry -> !isBeingRemoved(entry.key()))
+                        .takeWhile(entry -> !isBeingReleased(entry.key()))
                         .toList();
         List<Entry> settled = due.stream().filter(entry -> entry.offset() < settledOffset).toList();
         return settled.isEmpty() ? due : settled;
@@ -348,11 +359,13 @@ final class Releases {
             endStep(null);
             return;
         }
+        List<RecordHeader> mark =
+                areReleasesMarked() ? ScheduledRecord.releaseHeaders() : List.of();
         long position = log.position();
         var claim =
                 new Tombstones(
                         moves.stream()
-                                .map(move -> new NewRecord(move.id(), null, List.of(), 0, nowMs))
+                                .map(move -> new NewRecord(move.id(), null, mark, 0, nowMs))
                                 .toList(),
                         offset ->
                                 stopwatchMs() - readMs < READ_VALID_MS
@@ -392,17 +405,17 @@ final class Releases {
         long stopwatchMs = stopwatchMs();
         int forKeyless = targets.nextForKeyless(requirements.partitions(), stopwatchMs);
         Map<Integer, Boolean> held = new HashMap<>();
-        boolean isBehindRemoval = false;
+        boolean isBehindRelease = false;
         List<Move> moves = new ArrayList<>();
         for (Loaded loaded : records) {
-            isBehindRemoval |= isBeingRemoved(loaded.entry().key());
+            isBehindRelease |= isBeingReleased(loaded.entry().key());
             ScheduledRecord record = loaded.record();
             if (record == null || record.violation(requirements) != null) {
                 retries.fail(loaded.entry(), stopwatchMs);
                 continue;
             }
             int to = TargetPartitions.of(record, requirements.partitions(), forKeyless);
-            if (isEarly(record, nowMs) || isBehindRemoval) {
+            if (isEarly(record, nowMs) || isBehindRelease) {
                 index.move(loaded.entry(), State.WAITING);
             } else if (log.open().haveChanged(loaded.entry().key(), Long.MAX_VALUE)) {
                 index.move(loaded.entry(), State.REPLACED);

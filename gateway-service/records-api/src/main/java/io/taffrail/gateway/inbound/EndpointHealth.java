@@ -31,23 +31,26 @@ public final class EndpointHealth {
 
     private List<String> secrets = List.of();
     private long secretsChangedMs = NEVER;
+    private String usedSecret = "";
     private int wrongSecrets;
     private long wrongSecretMs = NEVER;
 
     /**
-     * The end of an overlap is a change too. The first secret is none, because nothing has worked
-     * yet.
+     * The end of an overlap is a change too, unless the sender has switched. The first secret is
+     * none, because nothing has worked yet.
      */
     public synchronized void follow(List<Webhook.Secret> active, long nowMs) {
         List<String> texts = active.stream().map(Webhook.Secret::text).toList();
-        if (!secrets.isEmpty() && !texts.equals(secrets)) {
+        boolean hasSwitched = secrets.containsAll(texts) && texts.contains(usedSecret);
+        if (!secrets.isEmpty() && !texts.equals(secrets) && !hasSwitched) {
             secretsChangedMs = nowMs;
             wrongSecrets = 0;
         }
         secrets = texts;
     }
 
-    public synchronized void onVerified(long nowMs) {
+    public synchronized void onVerified(String secret, long nowMs) {
+        usedSecret = secret;
         verifiedMs = nowMs;
         secretsChangedMs = NEVER;
     }

@@ -33,7 +33,7 @@ public record InboundEvent(
 
     private static final String FORM_FIELD = "payload=";
     private static final FieldSource OUTER_TYPE = FieldSource.parse("type", "/type");
-    private static final Pattern IN_ARRAY = Pattern.compile("(/.*?)??/\\d+(/.+)?");
+    private static final Pattern INDEX = Pattern.compile("/\\d+(?=/|$)");
 
     /**
      * At least one.
@@ -104,20 +104,32 @@ public record InboundEvent(
                                     : FieldSource.parse("retry", varying).without(json)));
         }
         // The id of one element does not identify an array, to which a retry can add others.
-        Matcher inArray = IN_ARRAY.matcher(String.valueOf(config.idFrom()));
-        String array = inArray.matches() ? Objects.requireNonNullElse(inArray.group(1), "") : null;
-        if (array == null
-                || json == null
-                || FieldSource.elements(array, json).skip(1).findAny().isEmpty()) {
-            return id;
+        String source = String.valueOf(config.idFrom());
+        return json == null
+                        || !source.startsWith("/")
+                        || idsAt(source, json).skip(1).findAny().isEmpty()
+                ? id
+                : hash(idsAt(source, json));
+    }
+
+    /**
+     * The values at the pointer, with every index of each array on its way. An element without one
+     * counts whole.
+     */
+    private static Stream<byte[]> idsAt(String pointer, byte[] json) {
+        Matcher index = INDEX.matcher(pointer);
+        while (index.find()) {
+            String array = pointer.substring(0, index.start());
+            String rest = pointer.substring(index.end());
+            if (FieldSource.elements(array, json).findAny().isPresent()) {
+                return FieldSource.elements(array, json).flatMap(element -> idsAt(rest, element));
+            }
         }
-        FieldSource inElement =
-                inArray.group(2) == null ? null : FieldSource.parse("id_from", inArray.group(2));
-        return hash(
-                FieldSource.elements(array, json)
-                        .map(each ->
-                                Objects.requireNonNullElse(
-                                        read(inElement, _ -> null, each), each)));
+        byte[] id =
+                pointer.isEmpty()
+                        ? null
+                        : read(FieldSource.parse("id_from", pointer), _ -> null, json);
+        return Stream.of(Objects.requireNonNullElse(id, json));
     }
 
     private static byte[] hash(Stream<byte[]> parts) {

@@ -51,6 +51,10 @@ public record SenderResponse(int status, String mediaType, String body) {
      * token will do.
      */
     public static SenderResponse toCheck(Sender sender, @Nullable String query) {
+        // Twilio can be set to send its events with GET, and must not take them for stored.
+        if (sender == Sender.TWILIO) {
+            return new SenderResponse(405, "text/plain", "Set this webhook's method to POST.\n");
+        }
         String challenge = parameter(query, "hub.challenge");
         return text(
                 sender == Sender.META && challenge.matches("[\\w-]{1,256}")

@@ -193,6 +193,16 @@ public final class Signature {
         }
     }
 
+    /**
+     * A signature inside the body does not cover the event, so a reader of the record could use it
+     * for another.
+     */
+    public byte[] removeFrom(byte[] body) {
+        return signatureInBody != null && FieldSource.json(body) instanceof byte[] json
+                ? signatureInBody.without(json)
+                : body;
+    }
+
     public boolean signsUrl() {
         return content.contains(URL);
     }

@@ -126,4 +126,26 @@ class SendersTest {
                 .isEqualTo(identities(settings, "[{'id':1,'attempt':2},{'id':2}]"))
                 .isNotEqualTo(identities(settings, "[{'id':1},{'id':3}]"));
     }
+
+    @Test
+    void aRetryThatExtendsANestedArrayIsNew() {
+        var settings = Map.of("sender", "url", "id_from", "/e/0/m/0/id");
+
+        assertThat(identities(settings, "{'e':[{'m':[{'id':1}]}]}")).containsExactly("1");
+        assertThat(identities(settings, "{'e':[{'m':[{'id':1},{'id':2}]}]}")).doesNotContain("1");
+    }
+
+    @Test
+    void anEventThatTwilioSendsWithGetIsNotAcknowledged() {
+        assertThat(SenderResponse.toCheck(Sender.TWILIO, "Body=Hi").status()).isEqualTo(405);
+    }
+
+    @Test
+    void mailgunsSignatureIsNotStored() {
+        Signature signature = InboundConfig.parse(Map.of("sender", "mailgun")).signature();
+
+        assertThat(signature.removeFrom("{\"signature\":{\"signature\":\"ab\"}}".getBytes(UTF_8)))
+                .asString(UTF_8)
+                .isEqualTo("{\"signature\":{\"signature\":null}}");
+    }
 }

@@ -139,7 +139,8 @@ public final class InboundAdministration {
                 "the endpoints of sender " + config.sender().label(),
                 InboundEndpoint.levelOf(change.settings()));
         var defaults = new SenderDefaults(services);
-        List<SenderDefaults.Raise> raises = defaults.plan(call.caller(), id.topic(), config);
+        List<SenderDefaults.Raise> raises =
+                before != null ? List.of() : defaults.plan(call.caller(), id.topic(), config);
         PlanRequest.of(call.request())
                 .confirm(() ->
                         plan("put_inbound_endpoint", id, before, change)

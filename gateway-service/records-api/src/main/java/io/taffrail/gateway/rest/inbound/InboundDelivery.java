@@ -105,7 +105,7 @@ final class InboundDelivery {
             requireWithinRate();
             Verification.Verified verified = verification.read(admission, limitBytes());
             entry = verification.entry();
-            entry.health().onVerified(services.clock().nowMs());
+            entry.health().onVerified(verified.secret(), services.clock().nowMs());
             // Only verified requests count, so that a stranger cannot use up the sender's rate.
             var _ = spend(1);
             long heapBytes =
@@ -131,9 +131,13 @@ final class InboundDelivery {
         } catch (ProblemException e) {
             problem = e.problem();
         }
-        // Only the sender can exceed the rate.
+        // Only the sender can use up the rate, but anyone may have sent this request.
         if (verification.isAuthentic() || problem.status() == 429) {
-            reportRejection(InboundEvent.ofHeaders(entry.config(), call::header), problem, problem);
+            reportRejection(
+                    InboundEvent.ofHeaders(
+                            entry.config(), verification.isAuthentic() ? call::header : _ -> null),
+                    problem,
+                    problem);
         } else {
             report(null, outcomeOf(problem), problem.status(), null, problem.detail());
         }

@@ -32,6 +32,7 @@ public final class InboundServlet extends RouteServlet {
 
     /** Some senders test a URL with GET or HEAD, unsigned, before they accept it. */
     private void check(HttpCall call, RouteMatch path) throws IOException, InterruptedException {
+        call.response().setHeader("Allow", "POST");
         InboundDelivery.respond(
                 call,
                 SenderResponse.toCheck(

@@ -244,7 +244,7 @@ public final class StrangerLimits {
     static ProblemException tooLarge(int limitBytes) {
         return new ProblemException(
                 Problem.tooLarge(
-                        "the body has more than %d bytes: raise max.message.bytes of the topic, up to taffrail.gateway.body-bytes-max"
+                        "the body has more than %d bytes: raise max.message.bytes of the topic or taffrail.gateway.body-bytes-max, whichever is lower"
                                 .formatted(limitBytes)));
     }
 

@@ -103,7 +103,9 @@ final class Verification {
                                 .text()
                         : token();
         isAuthentic = true;
-        return new Verified(body, secret);
+        return new Verified(
+                entry.config().signature() instanceof Signature used ? used.removeFrom(body) : body,
+                secret);
     }
 
     private List<Webhook.Secret> secrets() throws Unverified {
@@ -155,8 +157,12 @@ final class Verification {
                 entry.config().settings().get(InboundConfig.PUBLIC_URL) instanceof String given
                         ? Stream.of(given.replace(path, "").replaceFirst("/$", ""))
                         : Stream.of("https://" + host, "http://" + host);
-        // Twilio omits the port from some signatures.
-        return bases.flatMap(base -> Stream.of(base, base.replaceFirst(":\\d+(?=/|$)", "")))
+        // Twilio signs some URLs with their port, and some without.
+        return bases.flatMap(base ->
+                        Stream.of(
+                                base,
+                                base.replaceFirst("^https://[^/:]+(?=/|$)", "$0:443"),
+                                base.replaceFirst(":\\d+(?=/|$)", "")))
                 .distinct()
                 .map(base -> base + path + (query == null ? "" : "?" + query))
                 .toList();
