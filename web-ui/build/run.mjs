@@ -12,11 +12,30 @@ const CLIENT = "../clients/typescript";
 const CLIENT_SOURCES = ["package.json", "package-lock.json", "build", `${CLIENT}/src`, `${CLIENT}/tsconfig.json`];
 const SOURCES = [...CLIENT_SOURCES, "index.html", "tsconfig.json", "vite.config.ts", "public", "src"];
 const client = { inputs: CLIENT_SOURCES, stamp: `${CLIENT}/dist/.built-from`, commands: [["run", "client"]] };
+const MANUAL_SOURCES = [
+  "manual",
+  "../docs",
+  "../README.md",
+  "../CHANGELOG.md",
+  "../SECURITY.md",
+  "../examples/README.md",
+];
+// The dashboard's build empties dist, and so removes this stamp.
+const manual = { inputs: MANUAL_SOURCES, stamp: "dist/manual/.built-from", commands: [["run", "manual"]] };
 const steps = {
   client,
   build: { inputs: SOURCES, stamp: "dist/.built-from", commands: [["run", "build"]] },
   test: {
-    inputs: [...SOURCES, ".oxlintrc.json", ".oxfmtrc.json", "test", "dev", `${CLIENT}/test`, "../examples/live-orders"],
+    inputs: [
+      ...SOURCES,
+      ...MANUAL_SOURCES,
+      ".oxlintrc.json",
+      ".oxfmtrc.json",
+      "test",
+      "dev",
+      `${CLIENT}/test`,
+      "../examples/live-orders",
+    ],
     stamp: "target/.tested",
     commands: [["run", "lint"], ["test"], ["run", "test:client"]],
   },
@@ -67,7 +86,7 @@ const major = Number(process.versions.node.split(".")[0]);
 if (major < NODE_MAJOR_MIN) fail(`Node ${process.versions.node} is too old: install ${NODE_MAJOR_MIN} or later`);
 
 // The other steps copy or test the client.
-for (const { inputs, stamp, commands } of new Set([client, step])) {
+for (const { inputs, stamp, commands } of new Set([client, step, ...(step === steps.build ? [manual] : [])])) {
   const print = fingerprint(inputs);
   if (isAsNoted(stamp, print)) continue;
   const packages = fingerprint(["package.json", "package-lock.json"]);

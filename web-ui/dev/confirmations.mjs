@@ -12,6 +12,7 @@
 import { spawn } from "node:child_process";
 import { createServer } from "node:http";
 import { setTimeout as pause } from "node:timers/promises";
+import { chooseFromMenu } from "./menu.mjs";
 
 const POLL_MS = 50;
 const WAIT_MS = 30_000;
@@ -283,7 +284,10 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     },
     "Delete topic": {
       ...ofTopic,
-      open: (name) => press("Delete topic").then(() => dialog.getByLabel(/^Type the topic name/).fill(name)),
+      open: (name) =>
+        chooseFromMenu(page, "Actions", "Delete topic").then(() =>
+          dialog.getByLabel(/^Type the topic name/).fill(name),
+        ),
       change: recreate,
       offline: asItIs,
       announces: {
@@ -294,7 +298,8 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     },
     "Add partitions": {
       ...ofTopic,
-      open: () => press("Add partitions").then(() => dialog.getByLabel(/^New number/).fill("3")),
+      open: () =>
+        chooseFromMenu(page, "Actions", "Add partitions").then(() => dialog.getByLabel(/^New number/).fill("3")),
       change: (name) => api("PATCH", topic(name), { partitions_count: 2 }),
       offline: asItIs,
       announces: { healthy: /from 1 to 3 partitions/, offline: /from 2 to 3 partitions/ },
@@ -304,7 +309,7 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       ...ofTopic,
       // Another check changes num.partitions, so the topic is not created by its first record.
       create: (name) => createTopic(name).then(() => produce(name)),
-      open: () => press("Delete records"),
+      open: () => chooseFromMenu(page, "Actions", "Delete records"),
       change: (name) => recreate(name).then(() => produce(name)),
       offline: asItIs,
       announces: { healthy: /deletes 1 record/ },

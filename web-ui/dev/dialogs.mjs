@@ -10,6 +10,7 @@ import { chromium } from "playwright-core";
 import { apiOf, confirmations, until } from "./confirmations.mjs";
 import { check, DESKTOP, option } from "./scenarios.mjs";
 import { stateChecks } from "./states.mjs";
+import { chooseFromMenu } from "./menu.mjs";
 
 const WAIT_MS = 20_000;
 const url = option("url", "http://localhost:8080");
@@ -150,7 +151,7 @@ const RECORD_CHECKS =
           await page.goto(`${url}/ui/topics/${exported}/records?from=earliest`);
           const [file] = await Promise.all([
             page.waitForEvent("download"),
-            page.getByRole("button", { name: "Save JSON" }).click(),
+            chooseFromMenu(page, "Export", "Save JSON"),
           ]);
           const response = await fetch(`${url}/topics/${exported}-copy/records?mode=record`, {
             method: "POST",

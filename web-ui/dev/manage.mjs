@@ -12,6 +12,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { chromium } from "playwright-core";
 import { check } from "./scenarios.mjs";
+import { chooseFromMenu } from "./menu.mjs";
 
 const WAIT_MS = 30_000;
 const at = process.argv.indexOf("--url");
@@ -68,7 +69,7 @@ const STEPS = {
     await page.waitForURL("**/topics/orders/records");
   },
   "another one gets its partitions and settings": async () => {
-    await button("Create similar").click();
+    await chooseFromMenu(page, "Actions", "Create similar");
     await dialog().getByLabel(/^Name/).fill("orders-copy");
     await page.waitForFunction(
       () => document.querySelector("[role=dialog] textarea")?.value === "retention.ms=86400000",
@@ -104,12 +105,12 @@ const STEPS = {
       .first()
       .waitFor();
     await page.keyboard.press("Escape");
-    await button("Delete records").click();
+    await chooseFromMenu(page, "Actions", "Delete records");
     await dialog().getByText("This deletes 1 record").waitFor();
     await isAccessible("the dialog that deletes records");
     await dialog().getByRole("button", { name: "Delete 1 record" }).click();
     await dialog().waitFor({ state: "detached" });
-    await button("Delete records").click();
+    await chooseFromMenu(page, "Actions", "Delete records");
     await dialog().getByText("No records to delete").waitFor();
     await page.keyboard.press("Escape");
   },
@@ -147,7 +148,7 @@ const STEPS = {
     await isAccessible("the page of a topic");
   },
   "a CSV file in Windows-1252 is previewed with its types, and imported with the suggested schema": async () => {
-    await button("Import CSV").click();
+    await chooseFromMenu(page, "Actions", "Import CSV");
     await dialog().getByText("Retention deletes these records 1 d after the import").waitFor();
     await choose("city;amount\nOslo\n");
     await dialog()
@@ -177,7 +178,7 @@ const STEPS = {
     await value.getByText('"day": "2026-12-25"').waitFor();
     await value.getByRole("button", { name: "Copy" }).click();
     await value.getByText("Copied").waitFor();
-    const [download] = await Promise.all([page.waitForEvent("download"), button("Save CSV").click()]);
+    const [download] = await Promise.all([page.waitForEvent("download"), chooseFromMenu(page, "Export", "Save CSV")]);
     for (const kept of [
       await page.evaluate(() => navigator.clipboard.readText()),
       readFileSync(await download.path(), "utf8"),

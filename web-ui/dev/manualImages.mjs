@@ -10,6 +10,7 @@ import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import { apiOf } from "./confirmations.mjs";
 import { option } from "./scenarios.mjs";
+import { chooseFromMenu } from "./menu.mjs";
 
 /** Long enough for the charts of the overview to show a line. */
 const TRAFFIC_S = 45;
@@ -109,7 +110,7 @@ async function capture(page) {
   await save("records");
 
   await page.goto(`${url}/ui/topics/takings`);
-  await page.getByRole("button", { name: "Import CSV" }).click();
+  await chooseFromMenu(page, "Actions", "Import CSV");
   await page
     .getByLabel(/^File/)
     .setInputFiles({ name: "takings.csv", mimeType: "text/csv", buffer: Buffer.from(TAKINGS) });

@@ -1,4 +1,6 @@
 // The pages to check, by name. A page may have a preparation step.
+import { chooseFromMenu } from "./menu.mjs";
+
 export const PAGES = {
   overview: { path: "/" },
   topics: { path: "/topics" },
@@ -24,13 +26,13 @@ export const PAGES = {
   similar: {
     path: "/topics/orders/partitions",
     act: async (page) => {
-      await page.getByRole("button", { name: "Create similar" }).click();
+      await chooseFromMenu(page, "Actions", "Create similar");
       await page.getByLabel("Name").fill("orders-eu");
     },
   },
   purge: {
     path: "/topics/orders/partitions",
-    act: (page) => page.getByRole("button", { name: "Delete records" }).click(),
+    act: (page) => chooseFromMenu(page, "Actions", "Delete records"),
   },
   records: { path: "/topics/orders/records?from=-20" },
   "record-open": { path: "/topics/orders/records?from=-20", act: (page) => page.locator("[role=row]").nth(3).click() },

@@ -28,6 +28,8 @@ const TYPES = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript",
   ".css": "text/css",
+  ".png": "image/png",
+  ".txt": "text/plain",
   ".svg": "image/svg+xml",
 };
 const POLICY =

@@ -170,7 +170,10 @@ const STEPS = {
   "is not offered what the ACLs do not allow": async () => {
     await page.getByRole("link", { name: "orders" }).click();
     await page.getByText("1 partition, 1 replica each").waitFor();
-    if ((await button("Delete topic").count()) > 0) throw new Error("the topic can be deleted");
+    if ((await button("Actions").count()) > 0) await button("Actions").click();
+    if ((await page.getByRole("menuitem", { name: "Delete topic" }).count()) > 0)
+      throw new Error("the topic can be deleted");
+    await page.keyboard.press("Escape");
   },
   "and is refused the other topic in words": async () => {
     await page.goto(`${url}/ui/topics/salaries/partitions`);

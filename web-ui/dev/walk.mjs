@@ -2,6 +2,7 @@
 // http://localhost:8080`. Each step waits for its expected content. The first that fails exits with status 1 and a
 // screenshot.
 import { chromium } from "playwright-core";
+import { chooseFromMenu } from "./menu.mjs";
 
 const WAIT_MS = 15_000;
 const at = process.argv.indexOf("--url");
@@ -51,7 +52,7 @@ const STEPS = {
     await page.getByRole("complementary", { name: "Record" }).getByText('"step": "sent by hand"').waitFor();
   },
   "another record is traced until it is acknowledged": async () => {
-    await page.getByRole("main").getByRole("link", { name: "Trace a record" }).click();
+    await chooseFromMenu(page, "Actions", "Trace a record");
     await page.waitForURL(`**/ui/follow?topic=${topic}`);
     await page.getByRole("button", { name: "Send and trace" }).click();
     await page.getByRole("row", { name: /received the response/ }).waitFor();
@@ -72,7 +73,7 @@ const STEPS = {
     await seen("this topic");
   },
   "the topic is deleted once its name was typed": async () => {
-    await page.getByRole("button", { name: "Delete topic" }).click();
+    await chooseFromMenu(page, "Actions", "Delete topic");
     const button = page.getByRole("dialog").getByRole("button", { name: "Delete topic" });
     if (await button.isEnabled()) throw new Error("the topic could be deleted by one press");
     await page.getByLabel(/Type the topic name/).fill(topic);

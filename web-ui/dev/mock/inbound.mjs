@@ -29,5 +29,9 @@ const result = (age) => ({
 /** The response to a request under /topics/{topic}/inbound. */
 export const inbound = ([, operation]) =>
   operation === "results"
-    ? { results: Array.from({ length: 12 }, (_, age) => result(age)), silent_gateways: [] }
+    ? {
+        results: Array.from({ length: 12 }, (_, age) => result(age)),
+        counts: { stored: 1840, duplicate: 3, unauthorized: 1 },
+        silent_gateways: [],
+      }
     : { endpoints: [endpoint("stripe", null), endpoint("slack", "the endpoint has no secret yet")] };

@@ -23,8 +23,8 @@ export interface PendingPage {
 const pathOf = (topic: string) => `/topics/${encodeURIComponent(topic)}/scheduled`;
 
 /** The failed records, and then the next ones by time. */
-export const readPending = (topic: string, signal: AbortSignal): Promise<PendingPage> =>
-  getJson<PendingPage>(pathOf(topic), signal);
+export const readPending = (topic: string, signal: AbortSignal, limit = 100): Promise<PendingPage> =>
+  getJson<PendingPage>(`${pathOf(topic)}?limit=${limit}`, signal);
 
 export const cancelRecord = (topic: string, id: string): Change => ({
   method: "DELETE",

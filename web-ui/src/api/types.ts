@@ -41,6 +41,8 @@ export interface HealthProblem {
   /** The relevant page, and the name of the resource that it shows. */
   page: ProblemPage;
   name: Maybe<string>;
+  /** As in an alert record. Gateways of 0.3.0 omit it. */
+  type?: string;
 }
 
 export interface Counts {

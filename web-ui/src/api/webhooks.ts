@@ -25,6 +25,13 @@ export interface Webhook {
   state: WebhookState;
   problem: string | null;
   queue: WebhookQueue | null;
+  failing_record?: FailingRecord | null;
+}
+
+export interface FailingRecord {
+  partition: number;
+  offset: number;
+  since: string;
 }
 
 export interface Attempt {
@@ -64,3 +71,9 @@ export const createWebhook = (webhook: Named, url: string, configs: Record<strin
 });
 
 export const testWebhook = (webhook: Named): Promise<Attempt> => send<Attempt>("POST", `${pathOf(webhook)}/test`);
+
+/** Moves a record to the dead letters. */
+export const skipRecord = (webhook: Named, { partition, offset }: FailingRecord): Change => ({
+  method: "POST",
+  path: `${pathOf(webhook)}/skip?partition=${partition}&offset=${offset}`,
+});

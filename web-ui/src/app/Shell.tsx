@@ -10,6 +10,7 @@ import { mayOnCluster, useSession } from "../session/session";
 import { WhoIsIt } from "../session/WhoIsIt";
 import { ConnectionLost } from "./ConnectionLost";
 import { LiveDot } from "./LiveDot";
+import { BY_PATH, manualLink } from "./manual";
 import { NetworkStrip } from "./NetworkStrip";
 import { ENTRIES, type Entry, isOffered, MODIFIER, SECTIONS } from "./nav";
 import styles from "./Shell.module.css";
@@ -73,6 +74,9 @@ export function Shell() {
           <HealthLine overview={overview.data} isLost={isLost || overview.problem !== null} />
         )}
         <LiveDot />
+        <a href={manualLink(BY_PATH, path)} title="The manual's section about this page">
+          Manual
+        </a>
         <button type="button" className={styles.find} onClick={() => setOverlay("palette")}>
           <span>Go to …</span>
           <kbd>{MODIFIER} K</kbd>

@@ -103,8 +103,8 @@ export const SECTIONS: { name: string; entries: Entry[] }[] = [
         isOfConnect: true,
         icon: "M9 3v5M15 3v5M6 8h12v3a6 6 0 0 1-12 0ZM12 17v4",
       },
-      { to: "/inbound", name: "Inbound", key: "n", icon: "M10 12h11M17 8l4 4-4 4M10 4H4v16h6" },
-      { to: "/webhooks", name: "Webhooks", key: "h", icon: "M3 12h11M10 8l4 4-4 4M14 4h6v16h-6" },
+      { to: "/inbound", name: "Inbound", key: "n", icon: "M3 12h11M10 8l4 4-4 4M14 4h6v16h-6" },
+      { to: "/webhooks", name: "Webhooks", key: "h", icon: "M10 12h11M17 8l4 4-4 4M10 4H4v16h6" },
       { to: "/playground", name: "Playground", key: "p", icon: "M6 4v16l13-8Z" },
       {
         to: "/follow",

@@ -6,6 +6,8 @@ import styles from "./Chart.module.css";
 export interface Line {
   name: string;
   values: (number | null)[];
+  /** For the legend, if the page shows this figure elsewhere. By default, the newest value. */
+  current?: number | null | undefined;
 }
 
 interface ChartProps {
@@ -179,7 +181,7 @@ export function Chart({ label, stepMs, endMs, lines, format, height = 190, isFil
     <figure className={styles.chart} aria-label={label}>
       <figcaption>
         {lines.map((line, index) => {
-          const value = at === null ? newest(line.values) : line.values[at];
+          const value = at === null ? (line.current ?? newest(line.values)) : line.values[at];
           return (
             <span key={line.name}>
               <i style={{ background: `var(--series-${(index % SERIES_COLOURS) + 1})` }} />

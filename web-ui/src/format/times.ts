@@ -46,6 +46,10 @@ export function ago(timeMs: number | null | undefined, nowMs: number): string {
   return `${Math.floor(ms / DAY)} d ago`;
 }
 
+/** "in 25 min" or "3 s ago". */
+export const fromNow = (timeMs: number, nowMs: number): string =>
+  timeMs > nowMs ? ago(nowMs, timeMs).replace(/(.*) ago/, "in $1") : ago(timeMs, nowMs);
+
 export function clock(timeMs: number): string {
   const time = new Date(timeMs);
   return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}`;

@@ -8,7 +8,7 @@ import { Status } from "../../design/Status";
 import { taffrail } from "../../format/shell";
 import { readSettings, settingPairs } from "../topics/settingLines";
 import { TopicField } from "../topics/TopicField";
-import { issuesSecret, senderName, SENDERS } from "./senders";
+import { hasSecretUrl, issuesSecret, senderName, SENDERS } from "./senders";
 
 const OVERLAPS = [
   { value: "86400000", name: "For 24 hours" },
@@ -174,7 +174,7 @@ export function SenderSettings({
         {secret !== undefined && " Copy the secret now. It cannot be shown again."}
       </p>
       <Code text={url} label="URL" />
-      {secret !== undefined && sender !== "url" && <Code text={secret} label="Secret" />}
+      {secret !== undefined && !hasSecretUrl(sender) && <Code text={secret} label="Secret" />}
       {warning !== null && <Status signal="warn">{warning}</Status>}
     </Dialog>
   );

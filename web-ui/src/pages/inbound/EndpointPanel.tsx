@@ -1,6 +1,5 @@
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { deleteEndpoint, type InboundEndpoint, type InboundResult, readResults } from "../../api/inbound";
+import { deleteEndpoint, type InboundEndpoint, type InboundResult } from "../../api/inbound";
 import { Confirm } from "../../design/Confirm";
 import { Button, Code } from "../../design/Controls";
 import { Empty, Fact, Facts, Panel } from "../../design/Panel";
@@ -12,9 +11,8 @@ import { taffrail } from "../../format/shell";
 import { clockMs, dateTime } from "../../format/times";
 import styles from "../webhooks/Webhooks.module.css";
 import { ChangeSecret } from "./EndpointDialogs";
-import { resultSignal } from "./senders";
-
-const REFRESH_MS = 3_000;
+import { hasSecretUrl, resultSignal } from "./senders";
+import { useResults } from "./useResults";
 
 const text = (value: string | null) => <span title={value ?? undefined}>{value}</span>;
 
@@ -45,17 +43,13 @@ export function EndpointPanel({
   onChanged: (withSecret: InboundEndpoint | null) => void;
 }) {
   const { topic, name } = endpoint;
-  const found = useQuery({
-    queryKey: ["inbound", topic, name],
-    queryFn: ({ signal }) => readResults(endpoint, signal),
-    refetchInterval: REFRESH_MS,
-  });
+  const found = useResults(endpoint);
   const [dialog, setDialog] = useState<"secret" | "delete" | null>(null);
   const [chosen, setChosen] = useState<InboundResult | null>(null);
   const results = found.data?.results;
   const silent = found.data?.silent_gateways ?? [];
   // The table cuts off a long reason.
-  const explained = chosen ?? results?.find((each) => each.status !== 200);
+  const explained = chosen ?? results?.find((each) => each.status >= 300);
   return (
     <>
       <Panel
@@ -69,7 +63,7 @@ export function EndpointPanel({
       >
         <div className={styles.details}>
           <Code text={endpoint.url} label="URL" />
-          {endpoint.sender === "url" && (
+          {hasSecretUrl(endpoint.sender) && (
             <p className="soft">The sender's URL also has the secret, which is shown only when it is new.</p>
           )}
           <Facts>

@@ -10,11 +10,17 @@ import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
 import styles from "../webhooks/Webhooks.module.css";
+import { activityOf } from "./activityOf";
 import { CreateEndpoint, SenderSettings } from "./EndpointDialogs";
 import { EndpointPanel } from "./EndpointPanel";
 import { senderName } from "./senders";
+import { useResults } from "./useResults";
 
 const REFRESH_MS = 3_000;
+/** Each row asks every gateway. */
+const ACTIVITY_MS = 10_000;
+/** Longer lists render, and so ask for, only the visible rows. */
+const VIRTUAL_FROM = 15;
 
 const route = getRouteApi("/inbound");
 
@@ -34,8 +40,23 @@ const COLUMNS: Column<InboundEndpoint>[] = [
     narrowWidth: "96px",
     cell: (row) => <Status signal={row.state === "active" ? "ok" : "bad"}>{row.state}</Status>,
   },
-  { key: "sender", title: "Sender", width: "minmax(200px, 1fr)", cell: (row) => senderName(row.sender) },
+  { key: "sender", title: "Sender", width: "minmax(140px, 1fr)", cell: (row) => senderName(row.sender) },
+  {
+    key: "activity",
+    title: "Activity",
+    hint: "requests since the gateways started",
+    width: "minmax(280px, 3fr)",
+    cell: (row) =>
+      row.problem === null ? <Activity endpoint={row} /> : <span title={row.problem}>{row.problem}</span>,
+  },
 ];
+
+function Activity({ endpoint }: { endpoint: InboundEndpoint }) {
+  const found = useResults(endpoint, ACTIVITY_MS);
+  if (failureOf(found) !== null) return <span className="soft">unknown</span>;
+  const text = found.data === undefined ? "…" : activityOf(found.data, found.dataUpdatedAt);
+  return <span title={text}>{text}</span>;
+}
 
 /** The inbound endpoints of all topics that the user may describe. */
 export function Inbound() {
@@ -75,6 +96,7 @@ export function Inbound() {
             label="Inbound endpoints"
             columns={COLUMNS}
             count={endpoints.length}
+            {...(endpoints.length > VIRTUAL_FROM ? { height: "544px" } : {})}
             rowAt={(index) => endpoints[index]}
             keyAt={(index) => endpoints[index]?.url ?? index}
             onRow={({ topic, name }) => void navigate({ search: { topic, name } })}

@@ -103,13 +103,13 @@ export function Overview() {
           name="Records in"
           value={perSecond(rates.recordsInPerS)}
           values={values("records_in")}
-          colour="var(--series-1)"
+          colour="var(--series-4)"
         />
         <Tile
           name="Bytes in"
           value={bytesPerSecond(rates.bytesInPerS)}
           values={values("bytes_in")}
-          colour="var(--series-4)"
+          colour="var(--series-1)"
         />
         <Tile
           name="Bytes out"
@@ -147,8 +147,8 @@ export function Overview() {
               format={bytesPerSecond}
               height={206}
               lines={[
-                { name: "in", values: values("bytes_in") },
-                { name: "out", values: values("bytes_out") },
+                { name: "in", values: values("bytes_in"), current: rates.bytesInPerS },
+                { name: "out", values: values("bytes_out"), current: rates.bytesOutPerS },
               ]}
             />
           )}

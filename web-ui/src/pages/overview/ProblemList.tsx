@@ -1,5 +1,6 @@
 import { Link } from "@tanstack/react-router";
 import type { HealthProblem } from "../../api/types";
+import { BY_PROBLEM, manualLink } from "../../app/manual";
 import { useNow } from "../../app/useNow";
 import { Shape } from "../../design/Status";
 import { clock, dateTime, day } from "../../format/times";
@@ -30,7 +31,9 @@ export function ProblemList({ problems, isLinked = true }: { problems: HealthPro
             )}
             <span className={styles.effect}>{problem.effect}</span>
           </p>
-          <p className={styles.advice}>{problem.advice}</p>
+          <p className={styles.advice}>
+            {problem.advice} <a href={manualLink(BY_PROBLEM, problem.type ?? "")}>Learn more</a>
+          </p>
           {isLinked && <PageLink problem={problem} />}
         </li>
       ))}

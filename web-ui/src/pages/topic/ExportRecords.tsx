@@ -4,6 +4,7 @@ import { type ReadQuery, readRecords, type StoredRecord } from "../../api/record
 import type { RecordReader } from "../../decode/useReader";
 import { Bar } from "../../design/Bar";
 import { Button } from "../../design/Controls";
+import { Menu } from "../../design/Menu";
 import { saveFile } from "../../design/saveFile";
 import { grouped, plural } from "../../format/numbers";
 import { EXPORT_CHARS_MAX, EXPORT_RECORDS_MAX, type ExportFormat, fileHead, fileLines, readOn } from "./recordExport";
@@ -108,17 +109,15 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
   return (
     <span className={styles.export}>
       {note !== null && <span role="status">{note}</span>}
-      {(["jsonl", "csv", "rawCsv"] as const).map((format) => (
-        <Button
-          key={format}
-          look="quiet"
-          title={`${FORMATS[format].content}, at most ${grouped(EXPORT_RECORDS_MAX)} records`}
-          disabled={shown?.length === 0}
-          onClick={() => void run(format)}
-        >
-          {FORMATS[format].label}
-        </Button>
-      ))}
+      <Menu
+        label="Export"
+        disabled={shown?.length === 0}
+        items={(["jsonl", "csv", "rawCsv"] as const).map((format) => ({
+          name: FORMATS[format].label,
+          hint: `${FORMATS[format].content}, at most ${grouped(EXPORT_RECORDS_MAX)} records`,
+          onSelect: () => void run(format),
+        }))}
+      />
     </span>
   );
 }

@@ -50,77 +50,75 @@ export function RecordFilters({ topic, partitions }: { topic: string; partitions
     });
 
   return (
-    <div className={styles.stack}>
-      <div className={styles.filters}>
-        <Segmented
-          label="Mode"
-          value={search.live === true ? "tail" : "read"}
-          options={["read", "tail"]}
-          names={{ read: "Read", tail: "Live tail" }}
-          onChange={(mode) => go({ live: mode === "tail" ? true : undefined })}
-        />
-        {search.live !== true && (
-          <>
-            <span className={styles.group}>
-              <span>from</span>
-              <Select
-                label="Start at"
-                value={shown.start}
-                options={shown.start === "token" ? [...STARTS, FROM_TOKEN] : STARTS}
-                onChange={choose}
+    <div className={styles.filters}>
+      <Segmented
+        label="Mode"
+        value={search.live === true ? "tail" : "read"}
+        options={["read", "tail"]}
+        names={{ read: "Read", tail: "Live tail" }}
+        onChange={(mode) => go({ live: mode === "tail" ? true : undefined })}
+      />
+      {search.live !== true && (
+        <>
+          <span className={styles.group}>
+            <span>from</span>
+            <Select
+              label="Start at"
+              value={shown.start}
+              options={shown.start === "token" ? [...STARTS, FROM_TOKEN] : STARTS}
+              onChange={choose}
+            />
+            {(shown.start === "latest" || shown.start === "offset") && (
+              <input
+                key={`${shown.start}${at.detail}`}
+                className={styles.at}
+                inputMode="numeric"
+                defaultValue={shown.detail}
+                aria-label={shown.start === "latest" ? "number of records" : "offset"}
+                placeholder={shown.start === "latest" ? "records" : "offset"}
+                aria-invalid={rejected !== null}
+                onKeyDown={(event) => event.key === "Enter" && enter(event.currentTarget.value)}
+                onBlur={(event) => enter(event.currentTarget.value)}
               />
-              {(shown.start === "latest" || shown.start === "offset") && (
-                <input
-                  key={`${shown.start}${at.detail}`}
-                  className={styles.at}
-                  inputMode="numeric"
-                  defaultValue={shown.detail}
-                  aria-label={shown.start === "latest" ? "number of records" : "offset"}
-                  placeholder={shown.start === "latest" ? "records" : "offset"}
-                  aria-invalid={rejected !== null}
-                  onKeyDown={(event) => event.key === "Enter" && enter(event.currentTarget.value)}
-                  onBlur={(event) => enter(event.currentTarget.value)}
-                />
-              )}
-              {rejected !== null && (
-                <small role="alert">
-                  “{rejected}” is not a valid {shown.start === "offset" ? "offset" : "number of records"}.
-                </small>
-              )}
-              {shown.start === "time" && (
-                <TimeField
-                  label="from"
-                  value={shown.detail}
-                  onChange={(detail) => begin({ ...shown, detail: detail ?? DEFAULT_TIME })}
-                />
-              )}
-            </span>
-            {(shown.start !== "latest" || search.to !== undefined) && (
-              <span className={styles.group}>
-                <span>to</span>
-                <TimeField label="to" value={search.to} onChange={(to) => go({ to })} />
-              </span>
             )}
-          </>
-        )}
-        <Select
-          label="Partition"
-          value={at.partition === undefined ? "all" : String(at.partition)}
-          options={[
-            { value: "all", name: "all partitions" },
-            ...Array.from({ length: partitions }, (_, id) => ({ value: String(id), name: `partition ${id}` })),
-          ]}
-          onChange={(value) => {
-            const partition = value === "all" ? undefined : Number(value);
-            if (at.start === "offset" && partition === undefined) go({ from: undefined, partition });
-            else begin({ ...at, partition });
-          }}
-        />
-        <span className={styles.formats}>
-          <FormatChoice of="Key" value={search.keyAs} onChange={(keyAs) => go({ keyAs })} />
-          <FormatChoice of="Value" value={search.as} onChange={(as) => go({ as })} />
-        </span>
-      </div>
+            {rejected !== null && (
+              <small role="alert">
+                “{rejected}” is not a valid {shown.start === "offset" ? "offset" : "number of records"}.
+              </small>
+            )}
+            {shown.start === "time" && (
+              <TimeField
+                label="from"
+                value={shown.detail}
+                onChange={(detail) => begin({ ...shown, detail: detail ?? DEFAULT_TIME })}
+              />
+            )}
+          </span>
+          {(shown.start !== "latest" || search.to !== undefined) && (
+            <span className={styles.group}>
+              <span>to</span>
+              <TimeField label="to" value={search.to} onChange={(to) => go({ to })} />
+            </span>
+          )}
+        </>
+      )}
+      <Select
+        label="Partition"
+        value={at.partition === undefined ? "all" : String(at.partition)}
+        options={[
+          { value: "all", name: "all partitions" },
+          ...Array.from({ length: partitions }, (_, id) => ({ value: String(id), name: `partition ${id}` })),
+        ]}
+        onChange={(value) => {
+          const partition = value === "all" ? undefined : Number(value);
+          if (at.start === "offset" && partition === undefined) go({ from: undefined, partition });
+          else begin({ ...at, partition });
+        }}
+      />
+      <span className={styles.formats}>
+        <FormatChoice of="Key" value={search.keyAs} onChange={(keyAs) => go({ keyAs })} />
+        <FormatChoice of="Value" value={search.as} onChange={(as) => go({ as })} />
+      </span>
       <SearchBox
         value={search.filter}
         isTail={search.live === true}

@@ -1,4 +1,4 @@
-import { useQuery } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { readRecords } from "../../api/records";
 import type { Partition } from "../../api/types";
@@ -38,6 +38,7 @@ function offsetsOf(
 /** The newest records, or a page from the start position that the user has chosen. */
 export function RecordList({ list }: { list: ListProps }) {
   const topic = useTopic();
+  const queries = useQueryClient();
   const search = route.useSearch();
   const navigate = route.useNavigate();
   const at = parseFrom(search.from, search.partition === "*" ? undefined : search.partition);
@@ -76,6 +77,10 @@ export function RecordList({ list }: { list: ListProps }) {
       </Panel>
     );
   }
+  const refresh = () => {
+    void page.refetch();
+    void queries.invalidateQueries({ queryKey: ["volume", topic.name] });
+  };
   const { records, next, searched } = page.data;
   const hasEnded = searched === undefined ? leftOf(next, ends).partitions.length === 0 : searched.reason === "end";
   const unknownEnds = (at.partition === undefined ? topic.partitions : 1) - ends.size;
@@ -95,7 +100,7 @@ export function RecordList({ list }: { list: ListProps }) {
             ends={ends}
           />
           <Button onClick={() => list.onColumns(records)}>Columns</Button>
-          <Button onClick={() => void page.refetch()}>{page.isFetching ? "Reading …" : "Refresh"}</Button>
+          <Button onClick={refresh}>{page.isFetching ? "Reading …" : "Refresh"}</Button>
           {mayHaveMore && (
             <Button onClick={() => void navigate({ search: (old) => ({ ...old, from: next }) })}>
               Show next {PAGE_RECORDS}

@@ -70,7 +70,7 @@ export function RecordTable({
         count={records.length}
         rowAt={(index) => records[index]}
         keyAt={(index) => (records[index] === undefined ? index : identity(records[index]))}
-        height="max(360px, calc(100vh - 400px))"
+        height="max(360px, calc(100vh - 350px))"
         rowHeight={30}
         onRow={onSelect}
         isMarked={(record) => selected === identity(record)}

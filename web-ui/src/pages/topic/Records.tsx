@@ -65,7 +65,6 @@ export function Records() {
       <RecordFilters topic={topic.name} partitions={topic.partitions} />
       <HeldBack topic={topic.name} />
       {search.filter !== undefined && <DateSearchNotice topic={topic.name} filter={search.filter} />}
-      {search.live !== true && <VolumeBars topic={topic.name} />}
       <div className={styles.split} data-open={place !== null}>
         {list === null ? (
           <Panel>
@@ -95,6 +94,7 @@ export function Records() {
           />
         )}
       </div>
+      {search.live !== true && <VolumeBars topic={topic.name} />}
       {offered !== null && (
         <ColumnsDialog
           known={offered}

@@ -7,7 +7,8 @@ import { useClusterId } from "../../api/useClusterId";
 import { useNow } from "../../app/useNow";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
-import { Fact, Facts, PageHead } from "../../design/Panel";
+import { Menu } from "../../design/Menu";
+import { Fact, Facts } from "../../design/Panel";
 import { Pending } from "../../design/Pending";
 import { Shape, Status, Tag } from "../../design/Status";
 import { bytes, bytesPerSecond, perSecond, plural } from "../../format/numbers";
@@ -20,6 +21,7 @@ import { AddPartitions } from "./AddPartitions";
 import { compactionOf, compactionWords, dirtyShare } from "./compaction";
 import { kept } from "./kept";
 import { mirrorLag, mirrorSignal } from "./mirror";
+import { PendingCount } from "./PendingCount";
 import { RecordCount } from "./RecordCount";
 import styles from "./Topic.module.css";
 
@@ -67,6 +69,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
   const { name } = about;
   const { createsTopics, isRestricted } = useSession();
   const nowMs = useNow(TICK_MS);
+  const navigate = route.useNavigate();
   const showsRecords = useMatchRoute()({ to: "/topics/$topic/records" }) !== false;
   const [dialog, setDialog] = useState<"copy" | "csv" | "delete" | "grow" | "produce" | "purge" | null>(null);
   const compaction = compactionOf(Object.values(about.partitionsById));
@@ -84,49 +87,11 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
   const mayChange = (operation: string) => mirror == null && may(operation);
   return (
     <>
-      <PageHead
-        title={
-          <span className={styles.title}>
-            <Shape signal={topicSignal(about)} size={13} />
-            {about.name}
-          </span>
-        }
-        actions={
-          !about.internal && (
-            <div className={styles.actions}>
-              {mayChange("WRITE") && (
-                <>
-                  <Button onClick={() => setDialog("produce")}>Produce</Button>
-                  <Button onClick={() => setDialog("csv")}>Import CSV</Button>
-                  <Link to="/follow" search={{ topic: name }} className={styles.action}>
-                    Trace a record
-                  </Link>
-                </>
-              )}
-              {mayChange("ALTER") && <Button onClick={() => setDialog("grow")}>Add partitions</Button>}
-              {createsTopics && (
-                <Button
-                  onClick={() => setDialog("copy")}
-                  title="Create a topic with the same partitions, replicas and settings"
-                >
-                  Create similar
-                </Button>
-              )}
-              {mayChange("DELETE") && (
-                <Button look="danger" onClick={() => setDialog("purge")}>
-                  Delete records
-                </Button>
-              )}
-              {may("DELETE") && (
-                <Button look="danger" onClick={() => setDialog("delete")}>
-                  Delete topic
-                </Button>
-              )}
-            </div>
-          )
-        }
-      />
-      <div className={styles.facts} data-yields={showsRecords}>
+      <div className={styles.head}>
+        <h1 className={styles.title}>
+          <Shape signal={topicSignal(about)} size={13} />
+          {about.name}
+        </h1>
         <p>
           {about.internal && <Tag>internal</Tag>}
           {mirror != null && <Tag>mirrored</Tag>}
@@ -136,6 +101,31 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
           </span>
           <span>{mirror == null ? kept(about) : "read-only until taffrail mirror promote"}</span>
         </p>
+        {!about.internal && (
+          <div className={styles.actions}>
+            {mayChange("WRITE") && <Button onClick={() => setDialog("produce")}>Produce</Button>}
+            <Menu
+              label="Actions"
+              items={[
+                mayChange("WRITE") && { name: "Import CSV", onSelect: () => setDialog("csv") },
+                mayChange("WRITE") && {
+                  name: "Trace a record",
+                  onSelect: () => void navigate({ to: "/follow", search: { topic: name } }),
+                },
+                mayChange("ALTER") && { name: "Add partitions", onSelect: () => setDialog("grow") },
+                createsTopics && {
+                  name: "Create similar",
+                  hint: "Create a topic with the same partitions, replicas and settings",
+                  onSelect: () => setDialog("copy"),
+                },
+                mayChange("DELETE") && { name: "Delete records", isDanger: true, onSelect: () => setDialog("purge") },
+                may("DELETE") && { name: "Delete topic", isDanger: true, onSelect: () => setDialog("delete") },
+              ]}
+            />
+          </div>
+        )}
+      </div>
+      <div className={styles.facts} data-yields={showsRecords}>
         <Facts>
           {mirror != null && (
             <>
@@ -194,6 +184,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
             activeProps={{ "aria-current": "page" }}
           >
             {tab.name}
+            {tab.name === "Scheduled" && !about.internal && may("READ") && <PendingCount topic={about} />}
             {tab.name === "Groups" &&
               (Object.keys(about.groups).length > 0 || (about.groupsComplete !== false && isRestricted !== true)) && (
                 <small>{Object.keys(about.groups).length}</small>

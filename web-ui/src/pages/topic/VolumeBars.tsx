@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
 import { readVolume, type Volume } from "../../api/volume";
-import { Button, Segmented } from "../../design/Controls";
+import { Segmented } from "../../design/Controls";
 import { Loading, Panel } from "../../design/Panel";
 import { Failure, failureOf } from "../../design/Pending";
 import { plural } from "../../format/numbers";
@@ -34,20 +34,17 @@ export function VolumeBars({ topic }: { topic: string }) {
       }
       note={volume.data === undefined ? undefined : notes(volume.data)}
       actions={
-        <>
-          <Segmented
-            label="Time span"
-            value={span ?? ""}
-            options={SPAN_NAMES as string[]}
-            onChange={(name) =>
-              void navigate({
-                search: (old) => ({ ...old, span: name === SPAN_DEFAULT ? undefined : name }),
-                replace: true,
-              })
-            }
-          />
-          <Button onClick={() => void volume.refetch()}>Refresh</Button>
-        </>
+        <Segmented
+          label="Time span"
+          value={span ?? ""}
+          options={SPAN_NAMES as string[]}
+          onChange={(name) =>
+            void navigate({
+              search: (old) => ({ ...old, span: name === SPAN_DEFAULT ? undefined : name }),
+              replace: true,
+            })
+          }
+        />
       }
       flush
     >

@@ -1,12 +1,21 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useAction } from "../../api/useAction";
-import { type Attempt, readAttempts, testWebhook, type Webhook } from "../../api/webhooks";
+import {
+  type Attempt,
+  type FailingRecord,
+  readAttempts,
+  skipRecord,
+  testWebhook,
+  type Webhook,
+} from "../../api/webhooks";
+import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import { Empty, Fact, Facts, Panel, ProblemNote } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
+import { taffrail } from "../../format/shell";
 import { clockMs, dateTime, milliseconds } from "../../format/times";
 import { DeadLetterList } from "../queues/DeadLetterList";
 import styles from "./Webhooks.module.css";
@@ -47,6 +56,9 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
   });
   const test = useAction(() => testWebhook(webhook).finally(() => void found.refetch()));
   const [isListing, setListing] = useState(false);
+  // The dialog keeps its record when another one starts to fail.
+  const [skipped, setSkipped] = useState<FailingRecord | null>(null);
+  const failing = webhook.failing_record;
   const attempts = found.data;
   return (
     <>
@@ -69,6 +81,12 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
             <Fact name="Gateway">{webhook.gateway ?? "none"}</Fact>
           </Facts>
           {webhook.problem !== null && <Status signal={webhookSignal(webhook)}>{webhook.problem}</Status>}
+          {failing != null && (
+            <p>
+              Offset {failing.offset} of partition {failing.partition} has failed since{" "}
+              {dateTime(Date.parse(failing.since))}. <Button onClick={() => setSkipped(failing)}>Skip record</Button>
+            </p>
+          )}
           {test.problem !== null && <ProblemNote problem={test.problem} />}
           {test.result !== undefined && (
             <output>
@@ -77,6 +95,22 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
           )}
         </div>
       </Panel>
+      {skipped !== null && (
+        <Confirm
+          title={`Skip offset ${skipped.offset} of partition ${skipped.partition}`}
+          action="Move to dead letters"
+          change={skipRecord(webhook, skipped)}
+          command={taffrail("webhook skip", [
+            webhook.topic,
+            webhook.name,
+            String(skipped.partition),
+            String(skipped.offset),
+          ])}
+          onClose={() => setSkipped(null)}
+        >
+          <p>Later records with its key are then delivered. You can resend it from the dead letters.</p>
+        </Confirm>
+      )}
       {isListing && <DeadLetterList queue={webhook} onClose={() => setListing(false)} />}
       {attempts === undefined || failureOf(found) !== null ? (
         <Pending of={found} rows={4} />

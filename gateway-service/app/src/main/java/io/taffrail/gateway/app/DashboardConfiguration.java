@@ -56,6 +56,9 @@ public class DashboardConfiguration implements WebMvcConfigurer {
         // Relative, so that they work below any path at which a proxy serves this node.
         registry.addRedirectViewController("/", "ui/").setStatusCode(HttpStatus.FOUND);
         registry.addRedirectViewController("/ui", "ui/").setStatusCode(HttpStatus.FOUND);
+        registry.addRedirectViewController("/ui/manual", "manual/" + PAGE)
+                .setStatusCode(HttpStatus.FOUND);
+        registry.addRedirectViewController("/ui/manual/", PAGE).setStatusCode(HttpStatus.FOUND);
     }
 
     @Override
@@ -65,6 +68,11 @@ public class DashboardConfiguration implements WebMvcConfigurer {
                 .setCacheControl(IMMUTABLE)
                 .resourceChain(false)
                 // Serves the precompressed variants that the build puts next to the files.
+                .addResolver(new EncodedResourceResolver());
+        registry.addResourceHandler("/ui/manual/**")
+                .addResourceLocations(FILES + "manual/")
+                .setCacheControl(CacheControl.noCache())
+                .resourceChain(false)
                 .addResolver(new EncodedResourceResolver());
         registry.addResourceHandler("/ui/", "/ui/**")
                 .addResourceLocations(FILES)

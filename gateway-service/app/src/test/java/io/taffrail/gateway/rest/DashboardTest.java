@@ -74,6 +74,16 @@ class DashboardTest {
     }
 
     @Test
+    void theManualIsServedWithRelativeRedirects() throws Exception {
+        assertThat(http.get("/ui/manual").headers().firstValue("Location").orElseThrow())
+                .isEqualTo("manual/index.html");
+        assertThat(http.get("/ui/manual/").headers().firstValue("Location").orElseThrow())
+                .isEqualTo("index.html");
+        assertThat(http.get("/ui/manual/guides/standby.html").statusCode()).isEqualTo(200);
+        assertThat(http.get("/ui/manual/gone.html").statusCode()).isEqualTo(404);
+    }
+
+    @Test
     void aMissingAssetDoesNotServeThePage() throws Exception {
         assertThat(http.get("/ui/assets/gone.js").statusCode()).isEqualTo(404);
     }

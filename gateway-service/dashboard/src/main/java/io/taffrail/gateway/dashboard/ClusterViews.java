@@ -57,6 +57,7 @@ public final class ClusterViews {
      * @param page the relevant page: broker, brokers, topic, topics, group, groups, queues,
      *     connectors, topology or events
      * @param name the name of that broker, topic or group; null for the other pages
+     * @param type as in an alert record
      */
     public record Problem(
             String level,
@@ -65,7 +66,8 @@ public final class ClusterViews {
             String effect,
             String advice,
             String page,
-            @Nullable String name) {}
+            @Nullable String name,
+            String type) {}
 
     /**
      * @param topics excludes internal topics, as do {@code partitions} and {@code

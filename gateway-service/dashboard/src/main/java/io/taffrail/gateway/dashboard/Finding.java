@@ -94,7 +94,15 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
                 impact,
                 key,
                 brief,
-                new Problem(impact.level, what, sinceMs, effect, advice, page.kind, page.name));
+                new Problem(
+                        impact.level,
+                        what,
+                        sinceMs,
+                        effect,
+                        advice,
+                        page.kind,
+                        page.name,
+                        impact.name().toLowerCase(Locale.ROOT)));
     }
 
     static Finding of(Alert alert) {
@@ -124,7 +132,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
     Alert toAlert() {
         return new Alert(
                 key,
-                impact.name().toLowerCase(Locale.ROOT),
+                problem.type(),
                 problem.level().equals("bad") ? Alert.CRITICAL : Alert.WARNING,
                 problem.name(),
                 problem.what(),
@@ -147,6 +155,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
                         problem.effect(),
                         problem.advice(),
                         problem.page(),
-                        problem.name());
+                        problem.name(),
+                        problem.type());
     }
 }

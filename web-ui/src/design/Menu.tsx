@@ -1,0 +1,63 @@
+import { DropdownMenu } from "radix-ui";
+import { useRef } from "react";
+import { Button } from "./Controls";
+import styles from "./Menu.module.css";
+
+export interface MenuItem {
+  name: string;
+  hint?: string;
+  isDanger?: boolean;
+  onSelect: () => void;
+}
+
+/** A button that opens a list of actions. Items that are `false` are not offered. */
+export function Menu({
+  label,
+  items,
+  disabled = false,
+}: {
+  label: string;
+  items: (MenuItem | false)[];
+  disabled?: boolean;
+}) {
+  const chosen = useRef<MenuItem | null>(null);
+  const offered = items.filter((item) => item !== false);
+  if (offered.length === 0) return null;
+  // The action waits until the menu has closed, so that a dialog returns the focus to the button.
+  const runChosen = () => {
+    chosen.current?.onSelect();
+    chosen.current = null;
+  };
+  return (
+    <DropdownMenu.Root modal={false}>
+      <DropdownMenu.Trigger asChild disabled={disabled}>
+        <Button>
+          {label}
+          <svg width="10" height="10" viewBox="0 0 10 10" aria-hidden="true">
+            <path d="m1 3 4 4 4-4" fill="none" stroke="currentColor" strokeWidth="1.5" />
+          </svg>
+        </Button>
+      </DropdownMenu.Trigger>
+      <DropdownMenu.Content
+        className={styles.menu}
+        align="end"
+        sideOffset={4}
+        collisionPadding={8}
+        onCloseAutoFocus={runChosen}
+      >
+        {offered.map((item) => (
+          <DropdownMenu.Item
+            key={item.name}
+            title={item.hint}
+            data-danger={item.isDanger}
+            onSelect={() => {
+              chosen.current = item;
+            }}
+          >
+            {item.name}
+          </DropdownMenu.Item>
+        ))}
+      </DropdownMenu.Content>
+    </DropdownMenu.Root>
+  );
+}
