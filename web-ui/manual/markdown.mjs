@@ -15,6 +15,7 @@ const diagram = (source) =>
     fg: "var(--ink)",
     line: "var(--faint)",
     muted: "var(--soft)",
+    font: "Arial",
     padding: 12,
     transparent: true,
   }).replaceAll(/@import url\([^)]*\);/g, "");

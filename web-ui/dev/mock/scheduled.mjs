@@ -1,6 +1,6 @@
-const record = (id, day, error = null) => ({
+const record = (id, inMinutes, error = null) => ({
   id,
-  deliver_at: `2026-11-${day}T10:00:00.000Z`,
+  deliver_at: new Date(Date.now() + inMinutes * 60_000).toISOString(),
   state: error === null ? "pending" : "failed",
   error,
   key: id,
@@ -14,8 +14,8 @@ export const scheduled = {
   failed: 1,
   problem: null,
   records: [
-    record("order-7", 18, "the record has 2,310 bytes, but topic orders accepts at most 2,000"),
-    record("order-9", 19),
-    record("order-12", 27),
+    record("order-7", -90, "the record has 2,310 bytes, but topic orders accepts at most 2,000"),
+    record("order-9", -2),
+    record("order-12", 180),
   ],
 };

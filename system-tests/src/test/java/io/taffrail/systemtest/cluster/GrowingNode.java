@@ -65,7 +65,11 @@ final class GrowingNode implements AutoCloseable {
     }
 
     void up(String... options) throws IOException {
-        launch(LAUNCHER, options);
+        up(LAUNCHER, options);
+    }
+
+    void up(Path launcher, String... options) throws IOException {
+        launch(launcher, options);
         awaitOutput("taffrail is up");
     }
 

@@ -32,7 +32,7 @@ final class SecuredCluster implements AutoCloseable {
 
     final Path adminConfig;
 
-    private final List<GrowingNode> nodes = new ArrayList<>();
+    final List<GrowingNode> nodes = new ArrayList<>();
     private final Properties settings;
     private final HttpClient http;
     private final String adminAuthorization;
@@ -43,6 +43,11 @@ final class SecuredCluster implements AutoCloseable {
     }
 
     SecuredCluster(Path directory, int size, Map<String, String> environment) throws Exception {
+        this(directory, size, environment, GrowingNode.LAUNCHER);
+    }
+
+    SecuredCluster(Path directory, int size, Map<String, String> environment, Path launcher)
+            throws Exception {
         Files.createDirectories(directory);
         for (int number = 1; number <= size; number++) {
             var node = new GrowingNode(directory, number, true);
@@ -55,15 +60,12 @@ final class SecuredCluster implements AutoCloseable {
         adminConfig = first.data.resolve("clients/client.properties");
         try {
             Program secured =
-                    Program.run(
-                            GrowingNode.LAUNCHER.toString(),
-                            "secure",
-                            "--data",
-                            first.data.toString());
+                    Program.run(launcher.toString(), "secure", "--data", first.data.toString());
             assertThat(secured.exitCode()).as(secured.output()).isZero();
-            first.up(size > 1 ? new String[] {"--cluster"} : new String[0]);
+            first.up(launcher, size > 1 ? new String[] {"--cluster"} : new String[0]);
             for (GrowingNode node : nodes.subList(1, size)) {
                 node.up(
+                        launcher,
                         "--join",
                         first.http,
                         "--invitation",

@@ -279,8 +279,10 @@ public final class Signature {
                 signatureInBody == null
                         ? claim
                         : new Claim(
-                                Stream.ofNullable(decode(encoding, field(signatureInBody, json)))
-                                        .toList(),
+                                decode(encoding, field(signatureInBody, json))
+                                                instanceof byte[] decoded
+                                        ? List.of(decoded)
+                                        : List.of(),
                                 claim.timestamp(),
                                 claim.id());
         Secret secret = match(whole, new ByteArrayInputStream(body), json, urls, secrets);
