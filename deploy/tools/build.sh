@@ -10,7 +10,7 @@ is_for_another_platform() { [ "$(cat "$lib/platform" 2>/dev/null)" != "$(platfor
 is_stale() {
   [ ! -f "$built" ] || is_for_another_platform ||
     [ -n "$(cd "$home" && find . \( -name target -o -name node_modules -o -name .git -o -name test -o -name dist \) -prune -o \
-      \( -path '*/src/*' -o -path './web-ui/*' -o -path './docs/*' -o -name pom.xml \) \( -type f -o -path '*/src/main/*' \) -newer "$built" -print | head -n 1)" ]
+      \( -path '*/src/*' -o -path './web-ui/*' -o -path './docs/*' -o -path ./README.md -o -path ./CHANGELOG.md -o -name pom.xml \) \( -type f -o -path '*/src/main/*' \) -newer "$built" -print | head -n 1)" ]
 }
 
 sources() (

@@ -19,6 +19,7 @@ const MANUAL_SOURCES = [
   "../CHANGELOG.md",
   "../SECURITY.md",
   "../examples/README.md",
+  "../helm/taffrail/values.yaml",
 ];
 // The dashboard's build empties dist, and so removes this stamp.
 const manual = { inputs: MANUAL_SOURCES, stamp: "dist/manual/.built-from", commands: [["run", "manual"]] };

@@ -116,7 +116,16 @@ public final class Promotion {
             if (!isDryRun) {
                 confirm(plan, Map.of());
             }
-            judge.require(checks.topics());
+            List<Obstacle> obstacles = checks.topics();
+            if (!isForced
+                    && !obstacles.isEmpty()
+                    && clusters.source()
+                            .retry("identify the source", clusters.source()::isTaffrail)) {
+                clusters.notes()
+                        .add(
+                                "The source may still run the webhooks, endpoints and schedules of the promoted topics. To pause them, add --force.");
+            }
+            judge.require(obstacles);
             if (!isDryRun) {
                 new Handover(clusters, options, plan).finish();
             }

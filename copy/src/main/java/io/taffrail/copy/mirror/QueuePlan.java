@@ -169,7 +169,7 @@ final class QueuePlan {
                 settings.addAll(changes(group, isQueue ? wanted : Map.of()));
             } else if (isQueue && !own.equals(wanted)) {
                 problems.add(
-                        "Queue %s has its own settings in the target. Make them equal to the source's, or add --exclude-groups %s."
+                        "Queue %s has other settings in the target, which owns them. Make them equal to the source's, or add --exclude-groups %s."
                                 .formatted(group, group));
             }
         }

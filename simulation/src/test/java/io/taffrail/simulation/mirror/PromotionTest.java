@@ -500,7 +500,7 @@ class PromotionTest {
             }
             startQueueAt(target, "earliest");
 
-            whileMirroring(ALL, () -> awaitNote("Queue workers has its own settings"));
+            whileMirroring(ALL, () -> awaitNote("Queue workers has other settings"));
 
             assertThat(target.image().configs(ConfigResource.group("workers")))
                     .containsEntry(ShareConfigs.OFFSET_RESET, "earliest");

@@ -160,7 +160,7 @@ class InboundTest {
         var in = create("large", "{'sender':'url'}");
         String url = in.path() + "?dry_run=1&access_token=" + in.secret();
         var http = new HttpProbe(secured.gateway());
-        for (int bytes : List.of(0, 1_000_000, 1_100_000)) {
+        for (int bytes : List.of(0, 10 << 20, (10 << 20) + 1)) {
             byte[] body = new byte[bytes];
             assertThat(
                             List.of(
@@ -171,7 +171,7 @@ class InboundTest {
                                                     BodyPublishers.ofInputStream(
                                                             () -> new ByteArrayInputStream(body)))
                                             .statusCode()))
-                    .containsOnly(bytes > 1_000_000 ? 413 : 200);
+                    .containsOnly(bytes > 10 << 20 ? 413 : 200);
         }
         assertThat(secured.getAs(ROOT, "/topics/large/partitions/0/offsets").body())
                 .contains("\"end_offset\":4");

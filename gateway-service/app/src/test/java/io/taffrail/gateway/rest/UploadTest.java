@@ -269,9 +269,8 @@ class UploadTest {
                 var withoutLines = new Connection("")) {
             upload.send(STORED);
             assertThat(upload.readUntil("\"offset\":0")).startsWith("HTTP/1.1 200");
-            assertThat(withoutLines.readUntil("\r\n\r\n")).startsWith("HTTP/1.1 200");
             withoutLines.send(REJECTED);
-            assertThat(withoutLines.end()).contains(summary(0, 1)).doesNotEndWith(LAST_CHUNK);
+            assertThat(withoutLines.end()).startsWith("HTTP/1.1 404");
             upload.send(REJECTED);
             upload.readUntil("has no partition 9");
             upload.send(STORED);

@@ -48,6 +48,10 @@ public final class Signature {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{[^}]*}");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,15}");
 
+    /** Mailgun also signs the events of a subaccount with its parent's key. */
+    private static final FieldSource PARENT_SIGNATURE =
+            FieldSource.parse("signature", "/signature/parent-signature");
+
     private static final int PART_BYTES = 16 << 10;
 
     private final @Nullable Element signatures;
@@ -199,7 +203,7 @@ public final class Signature {
      */
     public byte[] removeFrom(byte[] body) {
         return signatureInBody != null && FieldSource.json(body) instanceof byte[] json
-                ? signatureInBody.without(json)
+                ? PARENT_SIGNATURE.without(signatureInBody.without(json))
                 : body;
     }
 

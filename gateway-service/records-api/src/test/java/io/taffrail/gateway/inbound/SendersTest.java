@@ -144,8 +144,11 @@ class SendersTest {
     void mailgunsSignatureIsNotStored() {
         Signature signature = InboundConfig.parse(Map.of("sender", "mailgun")).signature();
 
-        assertThat(signature.removeFrom("{\"signature\":{\"signature\":\"ab\"}}".getBytes(UTF_8)))
+        assertThat(
+                        signature.removeFrom(
+                                "{\"signature\":{\"signature\":\"ab\",\"parent-signature\":\"cd\"}}"
+                                        .getBytes(UTF_8)))
                 .asString(UTF_8)
-                .isEqualTo("{\"signature\":{\"signature\":null}}");
+                .isEqualTo("{\"signature\":{\"signature\":null,\"parent-signature\":null}}");
     }
 }

@@ -38,6 +38,7 @@ class OpenApiTest {
                     "/v3/clusters/{cluster}/user-groups/{group}/members/{user}",
                     "/v3/clusters/{cluster}/brokers/{broker}/drain",
                     "/v3/clusters/{cluster}/brokers/{broker}/decommission",
+                    "/topics/{topic}/webhooks/{name}/skip",
                     "/topics/{topic}/webhooks/{name}/test",
                     "/ui/v1/canary/drill",
                     "/ui/v1/connectors/{cluster}");
