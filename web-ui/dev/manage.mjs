@@ -303,6 +303,42 @@ const STEPS = {
     await dialog().getByRole("button", { name: "Set", exact: true }).click();
     await page.getByRole("row", { name: /num\.partitions 3 .*broker \(dynamic\)/ }).waitFor();
   },
+  "a webhook's failing record is moved to its dead letters": async () => {
+    const endpoint = createServer((_request, response) => response.writeHead(500).end());
+    await once(endpoint.listen(0, "127.0.0.1").unref(), "listening");
+    await fetch(`${url}/topics/crashes/records`, { method: "POST", body: "poison" });
+    await fetch(`${url}/topics/crashes/webhooks/out`, {
+      method: "PUT",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify({
+        url: `http://127.0.0.1:${endpoint.address().port}/`,
+        configs: { "share.auto.offset.reset": "earliest" },
+      }),
+    });
+    await page.goto(`${url}/ui/webhooks`);
+    await page.getByRole("row", { name: /^out crashes/ }).click();
+    await button("Skip record").click();
+    await button("Move to dead letters").click();
+    await dialog().waitFor({ state: "detached" });
+    await button("Skip record").waitFor({ state: "detached" });
+    await button("Dead letters").click();
+    await dialog()
+      .getByRole("button", { name: /^Resend/ })
+      .waitFor();
+  },
+  "a topic's first record is in the top third of the window": async () => {
+    await page.goto(`${url}/ui/topics/crashes`);
+    const { y, height } = await page.getByRole("row", { name: /poison/ }).boundingBox();
+    check(y + height <= 300, `it ends at ${y + height} px`);
+  },
+  "a page links to the manual, whose search leads to a section": async () => {
+    await page.getByRole("link", { name: "Manual" }).click();
+    await page.waitForURL("**/manual/guides/dashboard.html#read-and-copy-records");
+    await page.getByRole("searchbox").fill("full disk");
+    await page.getByRole("link", { name: "Recover brokers and partitions › Full disk" }).click();
+    await page.getByRole("heading", { name: "Full disk" }).waitFor();
+    await isAccessible("the manual");
+  },
   "nothing was thrown on the way": () => {
     if (errors.length > 0) throw new Error(errors.join("; "));
   },

@@ -23,7 +23,22 @@ const tokenize = (text: string): string[] => [
   ...(text.match(/[\p{L}\d]+/gu) ?? []),
 ];
 
-const processTerm = (word: string): string | null => (COMMON_WORDS.has(word.toLowerCase()) ? null : stemmer(word));
+/** Stems that people search for, and those that the manual uses. */
+const SYNONYMS = new Map(
+  Object.entries({
+    messag: "record",
+    kept: "keep",
+    sent: "send",
+    written: "write",
+    lost: "lose",
+    ssl: "tl",
+    ram: "memori",
+  }),
+);
+
+const stem = (word: string): string => SYNONYMS.get(stemmer(word)) ?? stemmer(word);
+
+const processTerm = (word: string): string | null => (COMMON_WORDS.has(word.toLowerCase()) ? null : stem(word));
 
 /** Most questions are about a task, and few about a file format or an earlier release. */
 const weightOf = (id: string): number =>

@@ -46,6 +46,8 @@ test.each([
   ["how do I reset the offsets of a group", "guides/consumer-groups.html#reset-offsets"],
   ["rotating certificates", "guides/certificates.html#rotate-certificates-and-secrets"],
   ["deletion.protection.enable", "guides/topics.html#delete-records-or-a-topic"],
+  ["how long are messages kept", "concepts.html#retention"],
+  ["send a message in 10 minutes", "guides/delayed-delivery.html"],
   ["kubernets", "guides/kubernetes.html"],
 ])("a search for %s finds %s", (query, section) => {
   expect(

@@ -358,7 +358,9 @@ class EventPathTest {
         producer.initTransactions();
         producer.beginTransaction();
         var record = new ProducerRecord<>("__scheduled.timers", id, value);
-        record.headers().add("deliver-at", "2020-01-01T00:00:00Z".getBytes(UTF_8));
+        if (value != null) {
+            record.headers().add("deliver-at", "2020-01-01T00:00:00Z".getBytes(UTF_8));
+        }
         producer.send(record).get();
         return producer;
     }
