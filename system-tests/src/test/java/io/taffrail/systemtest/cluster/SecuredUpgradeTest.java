@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("resizing")
 @Tag("alone")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-class UpgradeTest {
+class SecuredUpgradeTest {
 
     @AfterEach
     void forgetCredentials() {
