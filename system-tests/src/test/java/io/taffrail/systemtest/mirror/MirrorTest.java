@@ -157,10 +157,12 @@ class MirrorTest extends KafkaMigration {
         }
         assertThat(succeeds(target.mirror("verify", sourceConfig, "--topics=shop.*")))
                 .contains("the copied records are equal");
+        assertThat(succeeds(target.mirror(promote))).contains("nothing to do");
         source.write("shop.payments", 2);
         assertThat(fails(target.mirror("verify", sourceConfig, "--topics=shop.payments")))
-                .contains("shop.payments-0: The topic is promoted, but offsets 1 to 2 are only in");
-        assertThat(succeeds(target.mirror(promote))).contains("nothing to do");
+                .contains(
+                        "shop.payments-0 has changed in the source since the copy ended at offset 1");
+        assertThat(fails(target.mirror(promote))).contains("--exclude shop.payments");
         assertThat(target.setting("shop.orders", "retention.ms")).isEqualTo("3600000000");
         assertThat(target.setting("shop.orders", "flush.messages")).isEqualTo("1");
         assertThat(target.setting("shop.payments", "min.insync.replicas")).isEqualTo("1");
