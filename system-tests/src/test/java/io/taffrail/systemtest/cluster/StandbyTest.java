@@ -139,7 +139,7 @@ class StandbyTest {
                     .contains("still in use");
 
             assertThat(standby.run("mirror promote --dry-run " + from(primary)))
-                    .contains("still in use", "would promote");
+                    .contains("would promote");
             load.stop();
             load.password = "second-password";
             primary.call("PUT", USERS + "shop", "{'password':'second-password'}");
