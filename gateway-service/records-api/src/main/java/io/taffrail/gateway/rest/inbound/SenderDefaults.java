@@ -44,7 +44,7 @@ final class SenderDefaults {
         this.services = services;
     }
 
-    /** Whoever may create a topic may choose its settings. */
+    /** A user who may create a topic may choose its settings. */
     List<Raise> plan(CallerAccess caller, String topic, InboundConfig config) {
         List<Raise> raises = new ArrayList<>();
         if (hasLowDefault(topic)
