@@ -19,6 +19,7 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.link.LinkConfig;
@@ -41,6 +42,23 @@ final class MemoryController implements MetadataLog {
 
     /** No node is fenced because a test is slow. */
     static final long SESSION_MS = 24 * 3_600_000;
+
+    /**
+     * With a running clock, the controller would take a slow test for a pause of its own, and leave
+     * a killed broker unfenced until the end of its session.
+     */
+    private static final Clock STOPPED =
+            new Clock() {
+                @Override
+                public long nowMs() {
+                    return 0;
+                }
+
+                @Override
+                public long nanoTime() {
+                    return 0;
+                }
+            };
 
     private static final int LEADER = 3;
 
@@ -65,7 +83,7 @@ final class MemoryController implements MetadataLog {
         this.loops = loops;
         this.loop = loops.newLoop();
         var feed = new EntryFeed(10_000);
-        var watch = new NodeWatch(this, loop, loops, SESSION_MS);
+        var watch = new NodeWatch(this, loop, STOPPED, SESSION_MS);
         listen(feed);
         listen(watch);
         var router =
