@@ -51,7 +51,7 @@ public final class ForcedPromotion {
             promoted.remember(plan.selected(), last);
             if (plan.isPartial() && !topics.isEmpty()) {
                 notes.accept(
-                        "Other topics stay mirrored, so a standby keeps following the users, keys and ACLs of its primary. If this is a failover, stop the mirror.");
+                        "Other topics stay mirrored, so a standby keeps following the users, keys and ACLs of its primary, provided that the mirror is a super user there. If this is a failover, stop the mirror.");
             }
             ends.putAll(fence.await(plan.selected()));
         }

@@ -123,7 +123,7 @@ public final class Promotion {
                             .retry("identify the source", clusters.source()::isTaffrail)) {
                 clusters.notes()
                         .add(
-                                "The source may still run the webhooks, endpoints and schedules of the promoted topics. To pause them, add --force.");
+                                "The source may still run the webhooks, endpoints and schedules of the promoted topics. To pause them, add --force. It leaves those of a drill or a stopped copy running: pause them in the source if their clients have moved.");
             }
             judge.require(obstacles);
             if (!isDryRun) {

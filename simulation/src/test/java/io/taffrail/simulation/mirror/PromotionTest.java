@@ -21,6 +21,7 @@ import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
@@ -43,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -530,6 +532,38 @@ class PromotionTest {
             assertThat(router(source).image().access().inbound().values())
                     .singleElement()
                     .matches(endpoint -> !endpoint.isPausedForStandby());
+        });
+    }
+
+    @Test
+    void aForcedRepetitionOfADrillLeavesTheSourceRunningAsAnnounced() {
+        afterTheFirstCopy(() -> {
+            new OperatedCluster(source).toggleEndpoint(SCRATCH);
+            ForcedPromotion.promote(target.connect(), only(SCRATCH), newRun(), notes::add, false);
+            assertThatThrownBy(() -> promotion(only(SCRATCH)).promote(0, 2, false))
+                    .hasMessageContaining("promoted for a drill");
+            assertThat(notes).anyMatch(note -> note.contains("It leaves those of a drill"));
+
+            promotion(only(SCRATCH)).finishAndForce(0, 2, false);
+
+            assertThat(router(source).image().access().inbound().values())
+                    .singleElement()
+                    .matches(endpoint -> !endpoint.isPausedForStandby());
+        });
+    }
+
+    @Test
+    void aSwitchFromAPassiveSourceSaysHowToCancelIt() {
+        afterTheFirstCopy(() -> {
+            new Administration(router(source))
+                    .configure(
+                            ConfigResource.ALL_BROKERS,
+                            Map.of(PassiveMode.SETTING, "true"),
+                            Set.of());
+
+            assertThat(promotion(ALL).promote(0, 2, false)).contains(SCRATCH);
+
+            assertThat(notes).anyMatch(note -> note.contains("`taffrail cluster mode active`"));
         });
     }
 
