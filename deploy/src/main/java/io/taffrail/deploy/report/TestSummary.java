@@ -140,7 +140,7 @@ public final class TestSummary {
         if (buildStatus != 0) {
             causes.add(
                     "The build or a check failed, so some tests did not run. See the output above.");
-        } else if (passed + failed.size() + skipped.size() == 0) {
+        } else if (passed + failed.size() == 0) {
             causes.add("No test ran.");
         }
         if (isCi && skipped.stream().anyMatch(line -> line.contains(MISSING_PROGRAM))) {

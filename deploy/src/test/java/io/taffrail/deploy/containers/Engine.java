@@ -54,8 +54,8 @@ final class Engine {
                 found.buildImages();
                 shared = found;
             } catch (TestAbortedException none) {
-                missing = none.getMessage();
-                throw none;
+                missing = "Missing program Docker: " + none.getMessage();
+                throw new TestAbortedException(missing, none);
             }
         }
         return shared;
@@ -192,6 +192,8 @@ final class Engine {
     }
 
     private static void require(boolean holds, String reason) {
-        Assumptions.assumeTrue(holds, reason);
+        if (!holds) {
+            Assumptions.abort(reason);
+        }
     }
 }

@@ -71,4 +71,12 @@ class TestSummaryTest {
         Files.writeString(reports.resolve("TEST-B.xml"), "<testsuite name='B'><testc");
         assertThat(status(0, false)).isOne();
     }
+
+    @Test
+    void aRunWithOnlySkippedTestsFails() throws IOException {
+        report("A", "1", skipped("only root can mount"));
+
+        assertThat(status(0, false)).isOne();
+        assertThat(printed.toString()).contains("No test ran.");
+    }
 }

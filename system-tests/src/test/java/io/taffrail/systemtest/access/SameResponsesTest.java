@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * src/test/resources/access/stock-kafka.properties}, and name the address of its SASL listener:
  *
  * <pre>
- * mvn -o -Pquick -pl standalone -am test -Dexcluded.test.groups=swarm -Dtest=SameResponsesTest \
+ * mvn -o -Pquick -pl system-tests -am test -Dexcluded.test.groups=swarm -Dtest=SameResponsesTest \
  *     -Dsurefire.failIfNoSpecifiedTests=false -Dstock=127.0.0.1:29095
  * </pre>
  */

@@ -127,7 +127,11 @@ class ClientsPageTest {
                         row.group(2));
         assumeTrue(
                 install.exitCode() == 0,
-                () -> "Cannot download " + row.group(1) + ": " + install.output());
+                () ->
+                        "Missing program "
+                                + row.group(1)
+                                + ", which cannot be installed: "
+                                + install.output());
         return library;
     }
 

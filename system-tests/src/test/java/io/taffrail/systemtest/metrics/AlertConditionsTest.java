@@ -382,6 +382,20 @@ class AlertConditionsTest {
     }
 
     @Test
+    @Order(6)
+    void anInboundEventThatIsTooLarge() throws Exception {
+        create("events", 1, Map.of("max.message.bytes", "1000"));
+        String path =
+                call("PUT", "/topics/events/inbound/in", "{\"sender\":\"url\"}")
+                        .required("path")
+                        .asString();
+
+        repeatUntilActive(() -> exchange("POST", path, "x".repeat(2_000)), "DeliveriesFail");
+
+        overviewSays("with status 413");
+    }
+
+    @Test
     @Order(7)
     void tooManyStreamsAndUploads() throws Exception {
         String stream =
@@ -774,14 +788,22 @@ class AlertConditionsTest {
     }
 
     private static JsonNode post(String path, String body) throws Exception {
-        HttpResponse<String> response =
-                HTTP.send(
-                        HttpRequest.newBuilder(URI.create(cluster.httpUrl(1) + path))
-                                .POST(BodyPublishers.ofString(body))
-                                .build(),
-                        BodyHandlers.ofString());
+        return call("POST", path, body);
+    }
+
+    private static JsonNode call(String method, String path, String body) throws Exception {
+        HttpResponse<String> response = exchange(method, path, body);
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);
         return JsonMapper.shared().readTree(response.body());
+    }
+
+    private static HttpResponse<String> exchange(String method, String path, String body)
+            throws Exception {
+        return HTTP.send(
+                HttpRequest.newBuilder(URI.create(cluster.httpUrl(1) + path))
+                        .method(method, BodyPublishers.ofString(body))
+                        .build(),
+                BodyHandlers.ofString());
     }
 
     /** Sends in the background, because the gateway may not read the request. */
