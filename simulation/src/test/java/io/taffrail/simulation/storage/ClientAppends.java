@@ -11,6 +11,7 @@ import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.WorkTimer;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,17 +105,17 @@ final class ClientAppends {
     }
 
     /** Resends one of the producer's last five batches, which the log must recognize. */
-    void retryOldBatch() {
+    void retryOldBatch() throws IOException {
         retry(producers.any(), Mark.DUPLICATE_ANSWERED);
     }
 
-    void retryAfterRecovery() {
+    void retryAfterRecovery() throws IOException {
         for (int producer = 0; producer < Producers.COUNT; producer++) {
             retry(producer, Mark.DUPLICATE_ANSWERED_AFTER_RECOVERY);
         }
     }
 
-    private void retry(int producer, Mark mark) {
+    private void retry(int producer, Mark mark) throws IOException {
         List<Stored> sent = model.batches().stream().filter(each -> each.isOf(producer)).toList();
         if (sent.isEmpty() || stage.hasFailed()) {
             return;
@@ -126,6 +127,13 @@ final class ClientAppends {
         }
         var request = new AppendRequest(ByteBuffer.wrap(old.bytes().clone()), AppendOrigin.CLIENT);
         AppendResult result = stage.log().append(request, stage.leaderEpoch(), stage.nowMs());
+        if (stage.awaitsTruncation(result)) {
+            stage.freeDisk();
+            result = stage.log().append(request, stage.leaderEpoch(), stage.nowMs());
+            if (stage.hasFailed()) {
+                return;
+            }
+        }
         require(
                 result instanceof Appended again
                         && again.isDuplicate()

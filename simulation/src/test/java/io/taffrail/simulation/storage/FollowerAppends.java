@@ -107,7 +107,9 @@ final class FollowerAppends {
         AppendResult result = stage.log().appendAsFollower(ByteBuffer.wrap(bytes), stage.nowMs());
         ErrorCode expected = isDamaged ? ErrorCode.CORRUPT_MESSAGE : ErrorCode.OFFSET_OUT_OF_RANGE;
         require(
-                result instanceof Rejected rejected && rejected.rejected().reason() == expected,
+                stage.awaitsTruncation(result)
+                        || (result instanceof Rejected rejected
+                                && rejected.rejected().reason() == expected),
                 "a follower was given what it must refuse, and said " + result);
         require(stage.view().endOffset() == end, "a follower took what it refused");
     }

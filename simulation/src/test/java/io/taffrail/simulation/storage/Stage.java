@@ -6,10 +6,12 @@ import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.TailPool;
 import io.taffrail.broker.storage.volume.VolumeLimits;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.simulation.disk.SimDisk;
 import java.io.IOException;
@@ -182,5 +184,13 @@ final class Stage {
 
     Map<Mark, Integer> marks() {
         return marks;
+    }
+
+    /** Until a log has the space to finish a truncation, it examines no batch. */
+    boolean awaitsTruncation(AppendResult result) {
+        return isDiskFull
+                && (has(Mark.TRUNCATED) || has(Mark.STARTED_ANEW))
+                && result instanceof AppendResult.Rejected rejected
+                && rejected.rejected().reason() == ErrorCode.KAFKA_STORAGE_ERROR;
     }
 }

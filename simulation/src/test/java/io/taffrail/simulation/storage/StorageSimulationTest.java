@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Under any disk faults, synced records survive once, in order and unchanged. */
 class StorageSimulationTest {
@@ -52,5 +54,11 @@ class StorageSimulationTest {
                 first,
                 count,
                 seed -> new StorageSimulation(seed).run());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {601, 2072})
+    void aTruncationThatWaitsForSpaceDelaysRetriesAndFetchedBatches(long seed) throws Exception {
+        assertThat(new StorageSimulation(seed).run()).containsKey(Mark.TRUNCATED);
     }
 }
