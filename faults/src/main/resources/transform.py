@@ -2,9 +2,10 @@
 
 import itertools
 import sys
+import time
 from typing import Callable
 
-from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaException, Producer, libversion
+from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, KafkaException, Producer, TopicPartition, libversion
 
 
 def retry(operation: Callable[[], None]) -> None:
@@ -16,9 +17,21 @@ def retry(operation: Callable[[], None]) -> None:
                 raise
 
 
+def committed(consumer: Consumer) -> list[TopicPartition]:
+    """When the coordinator moves, librdkafka looks for the new one, but leaves the retry to its caller."""
+    moving = (KafkaError.NOT_COORDINATOR, KafkaError.COORDINATOR_NOT_AVAILABLE, KafkaError.COORDINATOR_LOAD_IN_PROGRESS)
+    while True:
+        try:
+            return consumer.committed(consumer.assignment())
+        except KafkaException as failure:
+            if failure.args[0].code() not in moving:
+                raise
+        time.sleep(0.1)
+
+
 def abort(producer: Producer, consumer: Consumer) -> None:
     retry(producer.abort_transaction)
-    for position in consumer.committed(consumer.assignment()):
+    for position in committed(consumer):
         if position.offset < 0:
             position.offset = OFFSET_BEGINNING
         consumer.seek(position)
