@@ -45,6 +45,9 @@ public final class SharePartition {
     private Totals totals;
     private boolean hasChanged;
 
+    /** Whether offsets were skipped since the last delivery. */
+    private boolean hasSkipped;
+
     /** Drops the state of offsets that the log lost in an unclean election. */
     public SharePartition(
             Snapshot stored,
@@ -156,12 +159,14 @@ public final class SharePartition {
         for (Run run : runs.within(first, last)) {
             if (run.state == State.AVAILABLE || run.state == State.DELAYED) {
                 runs.remove(run);
+                hasSkipped = true;
             } else if (run.isKeyUnknown) {
                 runs.setKey(run, null);
             }
         }
-        if (first <= frontier) {
-            frontier = Math.max(frontier, last + 1);
+        if (first <= frontier && frontier <= last) {
+            frontier = last + 1;
+            hasSkipped = true;
         }
     }
 
@@ -459,6 +464,9 @@ public final class SharePartition {
         boolean hasLocked = to.lock(runs, settings.deliveryLimit(), first, last, nowMs);
         if (hasLocked) {
             deliveredEnd = Math.max(deliveredEnd, to.ranges().getLast().last() + 1);
+            // The next leader may not have compacted them, and would deliver them out of order.
+            hasChanged |= hasSkipped && settings.isOrdered();
+            hasSkipped = false;
         }
         return hasLocked;
     }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SharePartitionTest {
 
@@ -300,5 +302,29 @@ class SharePartitionTest {
         Acquisition taken = state.begin(new AcquireOptions("a", 10, false, 0, -1), 1);
         state.acquire(taken, 0, 199, 0);
         assertThat(taken.records()).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOrderedDeliveryStoresTheCompactedOffsetsThatItPasses(boolean wereAdmitted) {
+        var settings =
+                new QueueSettings(
+                        1_000, 5, 100, 100, null, false, true, 0, 0, 0, true, false, "", false);
+        SharePartition ordered = restored(Snapshot.startingAt(0, LOG, 0), LOG, settings);
+        if (wereAdmitted) {
+            ordered.admit(2);
+        }
+        ordered.skip(0, 1);
+        ordered.admit(4);
+        ordered.setKey(2, null);
+        ordered.setKey(3, null);
+        assertThat(ordered.takeChange()).isFalse();
+
+        assertThat(fetch(ordered, "a", 1, 1)).containsExactly(new Range(2, 2, 1));
+        assertThat(ordered.takeChange()).isTrue();
+
+        ordered.skip(0, 1);
+        assertThat(fetch(ordered, "a", 1, 1)).containsExactly(new Range(3, 3, 1));
+        assertThat(ordered.takeChange()).as("the same gap again").isFalse();
     }
 }
