@@ -48,6 +48,22 @@ final class StorageSimulation {
         }
     }
 
+    /**
+     * Starts with a truncation that may have to wait for space, which random steps rarely reach.
+     */
+    Map<Mark, Integer> runAfterTruncationOnFullDisk() throws IOException {
+        for (int i = 0; i < 12; i++) {
+            stage.passTime();
+            clients.append();
+        }
+        syncs.syncAll();
+        stage.fillDisk();
+        stage.disk.shortagePercent(60);
+        trims.truncate();
+        checks.whole();
+        return run();
+    }
+
     private Map<Mark, Integer> runSteps() throws IOException {
         for (int step = 0; step < STEPS; step++) {
             step();

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Under any disk faults, synced records survive once, in order and unchanged. */
 class StorageSimulationTest {
@@ -56,9 +54,15 @@ class StorageSimulationTest {
                 seed -> new StorageSimulation(seed).run());
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {601, 2072})
-    void aTruncationThatWaitsForSpaceDelaysRetriesAndFetchedBatches(long seed) throws Exception {
-        assertThat(new StorageSimulation(seed).run()).containsKey(Mark.TRUNCATED);
+    @Test
+    void aLogIsReadCorrectlyWhileItsTruncationWaitsForSpace() {
+        var runs =
+                Seeds.run(
+                        "StorageSimulationTest#aLogIsRead*",
+                        Long.getLong("seed", 0),
+                        300,
+                        seed -> new StorageSimulation(seed).runAfterTruncationOnFullDisk());
+
+        assertThat(runs).anyMatch(marks -> marks.containsKey(Mark.TRUNCATED));
     }
 }

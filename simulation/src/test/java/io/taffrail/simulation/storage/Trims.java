@@ -97,7 +97,7 @@ final class Trims {
         requireStart(offset);
     }
 
-    private void truncate() throws IOException {
+    void truncate() throws IOException {
         if (random.nextInt(3) > 0) {
             syncs.syncAll();
         }

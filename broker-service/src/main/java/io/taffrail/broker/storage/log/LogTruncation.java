@@ -7,6 +7,7 @@ import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.RetiredSegments;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.kernel.disk.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -63,14 +64,29 @@ final class LogTruncation {
         }
         state.unsyncedSealed.remove(last);
         endAt(boundary.offset());
-        state.finishWith(() -> {
-            last.truncate(boundary.position(), boundary.offset());
-            try {
-                afterTruncation();
-            } catch (DamagedLogException damage) {
-                dropDamaged(damage.segmentBaseOffset(), offset, nowMs);
-            }
-        });
+        try {
+            state.finishWith(() -> {
+                last.truncate(boundary.position(), boundary.offset());
+                try {
+                    afterTruncation();
+                } catch (DamagedLogException damage) {
+                    dropDamaged(damage.segmentBaseOffset(), offset, nowMs);
+                }
+            });
+        } catch (DiskFullException full) {
+            reopenTransactions(full);
+            throw full;
+        }
+    }
+
+    /** The log stays readable while its files wait for space, and it may have lost a marker. */
+    private void reopenTransactions(DiskFullException full) throws IOException {
+        try {
+            new ProducerRecovery(state).rebuild();
+        } catch (DamagedLogException damage) {
+            // The remaining steps drop the damaged segment.
+            full.addSuppressed(damage);
+        }
     }
 
     /**
