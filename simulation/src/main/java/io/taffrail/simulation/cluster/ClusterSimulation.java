@@ -76,6 +76,37 @@ public final class ClusterSimulation {
         return checker.marks();
     }
 
+    /**
+     * Loses a disk while another broker is down. With {@code min.insync.replicas=2}, its replicas
+     * are then electable until their broker returns. Random faults rarely lead there.
+     */
+    Map<CoveredPath, Integer> loseDiskOfEligibleReplica() {
+        begin();
+        long endNs = scheduler.nowNs() + faultPhaseMs * MS;
+        writeUntil(endNs);
+        await("the writes", HEAL_MS_MAX, () -> scheduler.nowNs() >= endNs);
+        producers.forEach(SimProducer::stop);
+        awaitConvergence();
+        List<SimBroker> victims = world.brokers().subList(0, 2);
+        victims.getFirst().crash();
+        awaitFenced(victims.getFirst());
+        victims.getLast().wipe();
+        awaitFenced(victims.getLast());
+        victims.forEach(SimBroker::start);
+        awaitConvergence();
+        return checker.marks();
+    }
+
+    private void awaitFenced(SimBroker broker) {
+        await(
+                "a broker to be fenced",
+                HEAL_MS_MAX,
+                () -> {
+                    var node = world.controllers().image().node(broker.id());
+                    return node != null && node.fenced();
+                });
+    }
+
     /** The number of events processed. */
     public long events() {
         return events;

@@ -4,6 +4,7 @@ import io.taffrail.simulation.BugHunt;
 import io.taffrail.simulation.MutantLoader;
 import io.taffrail.simulation.MutantLoader.Behaviour;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,29 +31,22 @@ class PlantedBugsTest {
         "a batch passes a rejected one, broker.api.RejectedBatches, remember, NOTHING",
         "producer state is not recovered, broker.storage.log.ProducerRecovery, replay, NOTHING",
         "any live replica is elected, controller.decide.EligibleReplicas, mayBeUnclean, TRUE",
+        "a stale ISR proposal is accepted, controller.decide.IsrRules, rejection, NOTHING",
         "an election does not fence, controller.decide.ElectionRules, without, NOTHING",
         "a tombstone is removed while a replica is offline, broker.partition.PartitionCompaction, areAllInSync, TRUE",
         "a damaged segment of a compacted log is not rewritten, broker.partition.ReplicaRepair, rewrite, NOTHING",
     })
     void isFound(String what, String className, String methodName, Behaviour behaviour)
             throws Exception {
-        find(what, className, methodName, behaviour, 1_000);
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource({
-        "a stale ISR proposal is accepted, controller.decide.IsrRules, rejection, NOTHING",
-        "a lost disk is not noticed, controller.decide.BrokerRules, hasLostItsLogs, NOTHING",
-    })
-    void isFoundBySome(String what, String className, String methodName, Behaviour behaviour)
-            throws Exception {
-        find(what, className, methodName, behaviour, 20_000);
-    }
-
-    private static void find(
-            String what, String className, String methodName, Behaviour behaviour, int seeds)
-            throws Exception {
         var mutant = new MutantLoader(className, methodName, behaviour);
-        BugHunt.in(ClusterSimulation.class, mutant).mustFind(what, seeds);
+        BugHunt.in(ClusterSimulation.class, mutant).mustFind(what, 5_000);
+    }
+
+    @Test
+    void aLostDiskThatGoesUnnoticedIsFound() throws Exception {
+        var mutant =
+                new MutantLoader(
+                        "controller.decide.BrokerRules", "hasLostItsLogs", Behaviour.NOTHING);
+        BugHunt.in(LostDiskSimulation.class, mutant).mustFind("a lost disk is not noticed", 20);
     }
 }
