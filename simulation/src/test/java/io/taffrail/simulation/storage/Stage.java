@@ -189,7 +189,7 @@ final class Stage {
     /** Until a log has the space to finish a truncation, it examines no batch. */
     boolean awaitsTruncation(AppendResult result) {
         return isDiskFull
-                && (has(Mark.TRUNCATED) || has(Mark.STARTED_ANEW))
+                && has(Mark.TRUNCATION_WAITED)
                 && result instanceof AppendResult.Rejected rejected
                 && rejected.rejected().reason() == ErrorCode.KAFKA_STORAGE_ERROR;
     }

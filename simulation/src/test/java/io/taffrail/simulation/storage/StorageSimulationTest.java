@@ -3,11 +3,15 @@ package io.taffrail.simulation.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.simulation.Seeds;
 import io.taffrail.simulation.disk.LyingDisk;
 import io.taffrail.simulation.disk.SimDisk;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +67,41 @@ class StorageSimulationTest {
                         300,
                         seed -> new StorageSimulation(seed).runAfterTruncationOnFullDisk());
 
-        assertThat(runs).anyMatch(marks -> marks.containsKey(Mark.TRUNCATED));
+        assertThat(runs).anyMatch(marks -> marks.containsKey(Mark.TRUNCATION_WAITED));
+    }
+
+    @Test
+    void noRecordIsStableUntilATruncatedLogHasReadItsProducers() throws Exception {
+        var isExhausted = new AtomicBoolean();
+        var stage =
+                new Stage(
+                        3,
+                        random ->
+                                new SimDisk(random) {
+                                    @Override
+                                    public List<String> list(Path directory) throws IOException {
+                                        if (isExhausted.get()) {
+                                            throw new DiskFullException("too many open files");
+                                        }
+                                        return super.list(directory);
+                                    }
+                                });
+        var clients = new ClientAppends(stage, new Syncs(stage));
+        for (int i = 0; i < 12; i++) {
+            clients.append();
+        }
+        stage.log().replicatedUpTo(Long.MAX_VALUE);
+        assertThat(stage.view().firstOpenTransactionOffset()).isNotZero();
+        long offset = stage.model.batches().getLast().firstOffset();
+
+        isExhausted.set(true);
+        assertThatThrownBy(() -> stage.log().truncateTo(offset, stage.nowMs()))
+                .isInstanceOf(DiskFullException.class);
+        assertThat(stage.view().firstOpenTransactionOffset()).isZero();
+
+        isExhausted.set(false);
+        stage.log().tidy(Long.MAX_VALUE, stage.nowMs());
+        stage.model.cutTo(offset);
+        new Checks(stage).whole();
     }
 }

@@ -84,6 +84,7 @@ final class Trims {
                 checks.whole();
                 return;
             }
+            stage.mark(Mark.TRUNCATION_WAITED);
         } catch (IOException e) {
             requireFailed();
             model.synced(0);
@@ -115,6 +116,7 @@ final class Trims {
                 checks.whole();
                 return;
             }
+            stage.mark(Mark.TRUNCATION_WAITED);
         } catch (IOException e) {
             requireFailed();
             model.cutTo(offset);

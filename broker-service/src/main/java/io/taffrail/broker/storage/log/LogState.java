@@ -68,6 +68,8 @@ final class LogState {
     /** Whether any segment has or had aborted transactions. */
     private boolean hasAborted;
 
+    private boolean areProducersKnown = true;
+
     /** Sealed since the last sync, so that their tails and indexes are not durable yet. */
     final ArrayList<Segment> unsyncedSealed = new ArrayList<>();
 
@@ -235,6 +237,12 @@ final class LogState {
         syncedOffset = Math.min(syncedOffset, offset);
         truncateEpochsTo(offset);
         abortedCheck.truncateTo(offset);
+        areProducersKnown = false;
+    }
+
+    /** While the producers are not known, any record may belong to an open transaction. */
+    void setProducersKnown(boolean areKnown) {
+        areProducersKnown = areKnown;
     }
 
     /** Starts an empty log at the segment's base offset, after all other segments were removed. */
@@ -394,7 +402,7 @@ final class LogState {
                 logStartOffset,
                 endOffset,
                 syncedOffset,
-                producers.transactions().firstOffset(),
+                areProducersKnown ? producers.transactions().firstOffset() : logStartOffset,
                 producers.transactions().openSinceMs(),
                 segments.toArray(Segment[]::new),
                 hasAborted,

@@ -47,6 +47,7 @@ final class ProducerRecovery {
      * @return the offset from which batches were read
      */
     long rebuild(long unsureFromOffset) throws IOException {
+        state.setProducersKnown(false);
         long snapshotOffsetMax = state.endOffset();
         for (Segment segment : state.segments) {
             if (segment.baseOffset() >= unsureFromOffset) {
@@ -68,6 +69,7 @@ final class ProducerRecovery {
         while (true) {
             try {
                 replay(unsureFromOffset);
+                state.setProducersKnown(true);
                 return from;
             } catch (DamagedLogException damage) {
                 hasFoundDamage = true;
