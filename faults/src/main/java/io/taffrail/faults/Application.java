@@ -29,8 +29,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * An application that sends one request of each kind, with its own topics, groups and ids, and
- * reports those that fail. Under load, it retries retriable errors. Its Kafka clients have their
- * defaults, and so follow the leaders as the protocol requires. One thread at a time may use it.
+ * reports those that fail. Under load, it retries retriable errors. Its Kafka clients follow the
+ * leaders as the protocol requires. One thread at a time may use it.
  */
 final class Application implements AutoCloseable {
 
@@ -77,6 +77,12 @@ final class Application implements AutoCloseable {
                                         "earliest",
                                         "enable.auto.commit",
                                         false,
+                                        // The default would outlast its session if two machines
+                                        // vanish.
+                                        "request.timeout.ms",
+                                        5_000,
+                                        "socket.connection.setup.timeout.ms",
+                                        5_000,
                                         "max.poll.interval.ms",
                                         Integer.MAX_VALUE));
     }
@@ -106,6 +112,13 @@ final class Application implements AutoCloseable {
 
     private String queue() {
         return topic() + "/queues/" + name + "-queue";
+    }
+
+    /** The run's shortened session would end while the client looks for a node that has moved. */
+    void useDefaultSession() throws IOException, InterruptedException {
+        cluster.topics()
+                .withLongTimeouts()
+                .configureGroup(name + "-" + protocol, "consumer.session.timeout.ms", "45000");
     }
 
     /** Creates its topics and its queue. */

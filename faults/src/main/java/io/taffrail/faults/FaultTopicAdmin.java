@@ -163,16 +163,22 @@ final class FaultTopicAdmin {
 
     void configure(String topic, String setting, String value)
             throws IOException, InterruptedException {
+        configure(new ConfigResource(ConfigResource.Type.TOPIC, topic), setting, value);
+    }
+
+    void configureGroup(String group, String setting, String value)
+            throws IOException, InterruptedException {
+        configure(new ConfigResource(ConfigResource.Type.GROUP, group), setting, value);
+    }
+
+    private void configure(ConfigResource resource, String setting, String value)
+            throws IOException, InterruptedException {
         var change = new AlterConfigOp(new ConfigEntry(setting, value), AlterConfigOp.OpType.SET);
         try (Admin admin = admin()) {
-            admin.incrementalAlterConfigs(
-                            Map.of(
-                                    new ConfigResource(ConfigResource.Type.TOPIC, topic),
-                                    List.of(change)))
-                    .all()
-                    .get();
+            admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
         } catch (ExecutionException e) {
-            throw new IOException("%s of %s could not be set".formatted(setting, topic), e);
+            throw new IOException(
+                    "%s of %s could not be set".formatted(setting, resource.name()), e);
         }
     }
 

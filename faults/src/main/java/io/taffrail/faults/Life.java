@@ -188,6 +188,7 @@ final class Life {
     private Application resident(FaultContext context) throws IOException, InterruptedException {
         if (resident == null) {
             resident = new Application(context.cluster(), "resident", "consumer");
+            resident.useDefaultSession();
             resident.install(context.gateway().url());
             resident.useKafka();
             context.cluster().endpoints().gateways().forEach(resident::useHttp);
