@@ -118,7 +118,7 @@ public class FaultRunTest {
 
     @Test
     @Tag("swarm")
-    @Tag("failover")
+    @Tag("transactions")
     void transactionalProgramsSurviveTwentyPausesAndIsolationsOfGateways() {
         assumeTrue("root".equals(System.getProperty("user.name")), "Network faults need root");
         run(
@@ -128,7 +128,7 @@ public class FaultRunTest {
 
     @Test
     @Tag("swarm")
-    @Tag("joined")
+    @Tag("transactions")
     void groupsAndTransactionsResumeAfterEveryOrdinaryFault() {
         assumeLifeCanRun();
         run(
