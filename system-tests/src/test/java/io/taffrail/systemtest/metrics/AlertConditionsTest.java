@@ -385,10 +385,11 @@ class AlertConditionsTest {
     @Order(6)
     void anInboundEventThatIsTooLarge() throws Exception {
         create("events", 1, Map.of("max.message.bytes", "1000"));
+        JsonNode endpoint = call("PUT", "/topics/events/inbound/in", "{\"sender\":\"url\"}");
         String path =
-                call("PUT", "/topics/events/inbound/in", "{\"sender\":\"url\"}")
-                        .required("path")
-                        .asString();
+                endpoint.required("path").asString()
+                        + "?access_token="
+                        + endpoint.required("secret").asString();
 
         repeatUntilActive(() -> exchange("POST", path, "x".repeat(2_000)), "DeliveriesFail");
 
