@@ -4,6 +4,7 @@ import io.taffrail.simulation.BugHunt;
 import io.taffrail.simulation.MutantLoader;
 import io.taffrail.simulation.MutantLoader.Behaviour;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,11 +46,19 @@ class PlantedBugsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a sync that runs while its log is truncated goes into the journal, journal.SyncTask, dropTail",
         "the journal begins again with segments unsynced, segment.Segment, syncJournaled",
     })
     void isFoundBySome(String what, String className, String methodName) throws Exception {
         hunt(className, methodName).mustFind(what, 5_000);
+    }
+
+    @Test
+    void aReplacedTailInTheJournalIsFound() throws Exception {
+        var mutant =
+                new MutantLoader("broker.storage.journal.SyncTask", "dropTail", Behaviour.NOTHING);
+        BugHunt.in(ReplacedTailSimulation.class, mutant)
+                .mustFind(
+                        "a sync that runs while its log is truncated goes into the journal", SEEDS);
     }
 
     private static BugHunt hunt(String className, String methodName) {

@@ -44,7 +44,7 @@ final class StorageSimulation {
         try {
             return runSteps();
         } catch (DamagedLogException e) {
-            throw new Violation("no synced byte was changed, but %s", e.getMessage());
+            throw unexpected(e);
         }
     }
 
@@ -62,6 +62,27 @@ final class StorageSimulation {
         trims.truncate();
         checks.whole();
         return run();
+    }
+
+    /** Starts with records that are replaced while their sync waits, and with a crash. */
+    Map<Mark, Integer> runAfterTruncationDuringSync() throws IOException {
+        clients.append();
+        syncs.syncAll();
+        clients.append();
+        syncs.begin();
+        trims.truncateTo(stage.model.synced());
+        clients.append();
+        syncs.syncAll();
+        try {
+            crashes.crash();
+        } catch (DamagedLogException e) {
+            throw unexpected(e);
+        }
+        return run();
+    }
+
+    private static Violation unexpected(DamagedLogException e) {
+        return new Violation("no synced byte was changed, but %s", e.getMessage());
     }
 
     private Map<Mark, Integer> runSteps() throws IOException {

@@ -104,4 +104,16 @@ class StorageSimulationTest {
         stage.model.cutTo(offset);
         new Checks(stage).whole();
     }
+
+    @Test
+    void recordsThatAreReplacedDuringTheirSyncDoNotReturn() {
+        var runs =
+                Seeds.run(
+                        "StorageSimulationTest#recordsThatAreReplaced*",
+                        Long.getLong("seed", 0),
+                        100,
+                        seed -> new ReplacedTailSimulation(seed).run());
+
+        assertThat(runs).allMatch(marks -> marks.containsKey(Mark.TRUNCATED));
+    }
 }

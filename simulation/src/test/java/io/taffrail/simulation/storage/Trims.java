@@ -106,7 +106,10 @@ final class Trims {
             return;
         }
         long start = stage.view().logStartOffset();
-        long offset = start + random.nextInt((int) (model.end() - start) + 1);
+        truncateTo(start + random.nextInt((int) (model.end() - start) + 1));
+    }
+
+    void truncateTo(long offset) throws IOException {
         model.takeBackAll();
         try {
             stage.log().truncateTo(offset, stage.nowMs());
