@@ -227,7 +227,17 @@ class MirroredReadsTest extends MirroredNode {
                     .get();
 
             services.restartLastBroker();
-            soon().until(() -> cluster.describeCluster().nodes().get().size() == 2);
+            // The list of nodes can still contain the stopped broker.
+            soon().until(() ->
+                    cluster.describeTopics(List.of("t"))
+                                    .allTopicNames()
+                                    .get()
+                                    .get("t")
+                                    .partitions()
+                                    .getFirst()
+                                    .isr()
+                                    .size()
+                            == 2);
             cluster.alterPartitionReassignments(
                             Map.of(
                                     partition,
