@@ -68,7 +68,7 @@ final class DescribeProducersHandler implements ApiHandler {
                 .activeProducers()
                 .handle((producers, failure) -> {
                     PartitionView view = partition.view();
-                    if (failure != null) {
+                    if (failure != null || (view != null && !view.log().areProducersKnown())) {
                         partitionResponse.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
                     } else if (view == null || !view.isLeader()) {
                         partitionResponse.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());

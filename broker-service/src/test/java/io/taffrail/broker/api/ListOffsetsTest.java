@@ -7,6 +7,7 @@ import io.taffrail.broker.partition.TopicSchemas;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -52,16 +53,45 @@ class ListOffsetsTest {
         }
     }
 
+    @Test
+    void theStableOffsetIsUnavailableWhileTheProducersAreNotKnown() throws Exception {
+        var broker = new LoneBroker(root);
+        broker.elect(LoneBroker.OTHER);
+        broker.otherSends(3, 3);
+        broker.otherSends(3, 3);
+        broker.truncateWithoutDescriptors(3);
+        broker.elect(LoneBroker.ID);
+        broker.otherHasAll();
+
+        try (var handler = new OneHandler(new ListOffsetsHandler(broker.partitions()))) {
+            assertThat(ask(handler, (short) 5)).isEqualTo(Errors.NONE);
+            assertThat(ask(handler, LoneBroker.TOPIC, (short) 5, IsolationLevel.READ_COMMITTED))
+                    .isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
+
+            broker.freeDescriptors();
+            assertThat(ask(handler, LoneBroker.TOPIC, (short) 5, IsolationLevel.READ_COMMITTED))
+                    .isEqualTo(Errors.NONE);
+        }
+    }
+
     private static Errors ask(OneHandler handler, short version) throws Exception {
         return ask(handler, LoneBroker.TOPIC, version);
     }
 
     private static Errors ask(OneHandler handler, String name, short version) throws Exception {
+        return ask(handler, name, version, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    private static Errors ask(
+            OneHandler handler, String name, short version, IsolationLevel isolation)
+            throws Exception {
         var partition = new ListOffsetsPartition().setPartitionIndex(0).setTimestamp(LATEST);
         var topic = new ListOffsetsTopic().setName(name).setPartitions(List.of(partition));
         var response =
                 handler.askExactly(
-                        new ListOffsetsRequestData().setTopics(List.of(topic)),
+                        new ListOffsetsRequestData()
+                                .setIsolationLevel(isolation.id())
+                                .setTopics(List.of(topic)),
                         version,
                         ListOffsetsResponseData.class);
         return Errors.forCode(response.topics().getFirst().partitions().getFirst().errorCode());

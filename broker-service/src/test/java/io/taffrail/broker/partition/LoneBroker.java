@@ -1,5 +1,7 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.replication.Divergence;
+import io.taffrail.broker.storage.WatchedDisk;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -41,6 +43,7 @@ public final class LoneBroker {
     private final Partitions partitions;
     private final PauseDetector pauseDetector;
     private final String topic;
+    private final WatchedDisk disk = new WatchedDisk();
     private MetadataImage image = MetadataImage.EMPTY;
 
     public LoneBroker(Path directory) throws IOException {
@@ -80,7 +83,7 @@ public final class LoneBroker {
             Clock clock)
             throws IOException {
         this.topic = topic;
-        var store = new SyncedAtOnce(directory, ID);
+        var store = new SyncedAtOnce(disk, directory, ID);
         var ports =
                 QuietPorts.withClock(
                         QuietPorts.of(ID, store, () -> REGISTRATION, contacts, news, schemas),
@@ -198,6 +201,18 @@ public final class LoneBroker {
         partition()
                 .replicate(leaderEpoch(), new LeaderResponse.Records(batch, highWatermark, 0))
                 .join();
+    }
+
+    /** Starts a truncation that cannot finish. */
+    public void truncateWithoutDescriptors(long offset) {
+        disk.rejectListings(true);
+        var end = new Divergence.EpochEnd(leaderEpoch(), offset);
+        var _ = partition().replicate(leaderEpoch(), new LeaderResponse.Diverges(end));
+    }
+
+    public void freeDescriptors() {
+        disk.rejectListings(false);
+        partitions.tidy(Long.MAX_VALUE);
     }
 
     /** Changes a topic setting dynamically. */

@@ -7,6 +7,7 @@ import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +20,11 @@ class SyncedAtOnce extends UnusedStore {
     private final LogDirectory directory;
 
     SyncedAtOnce(Path path, int nodeId) throws IOException {
-        directory = LogDirectory.open(Disk.real(), path, nodeId, "c", UUID::randomUUID, at -> {});
+        this(Disk.real(), path, nodeId);
+    }
+
+    SyncedAtOnce(Disk disk, Path path, int nodeId) throws IOException {
+        directory = LogDirectory.open(disk, path, nodeId, "c", UUID::randomUUID, at -> {});
     }
 
     @Override
@@ -46,6 +51,9 @@ class SyncedAtOnce extends UnusedStore {
         if (task != null) {
             try {
                 task.run();
+            } catch (DiskFullException e) {
+                log.abandonSync(task);
+                return;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

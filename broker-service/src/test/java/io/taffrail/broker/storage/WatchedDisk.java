@@ -18,6 +18,7 @@ public final class WatchedDisk implements Disk {
     private final List<WatchedFile> open = new ArrayList<>();
     private final List<String> changes = new ArrayList<>();
     private boolean rejectsDirectorySyncs;
+    private boolean rejectsListings;
     private long appendsLeft = Long.MAX_VALUE;
 
     /** The sorted names of the open files, once per handle. */
@@ -45,6 +46,10 @@ public final class WatchedDisk implements Disk {
 
     public void rejectDirectorySyncs(boolean rejects) {
         rejectsDirectorySyncs = rejects;
+    }
+
+    public void rejectListings(boolean rejects) {
+        rejectsListings = rejects;
     }
 
     public void makeRoom() {
@@ -86,6 +91,9 @@ public final class WatchedDisk implements Disk {
 
     @Override
     public List<String> list(Path directory) throws IOException {
+        if (rejectsListings) {
+            throw DiskFullException.ofDescriptors(directory, new IOException());
+        }
         return disk.list(directory);
     }
 

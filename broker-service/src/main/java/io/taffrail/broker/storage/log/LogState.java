@@ -404,6 +404,7 @@ final class LogState {
                 syncedOffset,
                 areProducersKnown ? producers.transactions().firstOffset() : logStartOffset,
                 producers.transactions().openSinceMs(),
+                areProducersKnown,
                 segments.toArray(Segment[]::new),
                 hasAborted,
                 abortedCheck,

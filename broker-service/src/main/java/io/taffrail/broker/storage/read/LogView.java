@@ -38,6 +38,7 @@ public final class LogView implements ReadableLog {
     private final long syncedOffset;
     private final long firstOpenTransactionOffset;
     private final long openTransactionSinceMs;
+    private final boolean areProducersKnown;
     private final Segment[] segments;
     private final boolean hasAborted;
     private final AbortedCheck abortedCheck;
@@ -51,6 +52,7 @@ public final class LogView implements ReadableLog {
             long syncedOffset,
             long firstOpenTransactionOffset,
             long openTransactionSinceMs,
+            boolean areProducersKnown,
             Segment[] segments,
             boolean hasAborted,
             AbortedCheck abortedCheck,
@@ -61,6 +63,7 @@ public final class LogView implements ReadableLog {
         this.syncedOffset = syncedOffset;
         this.firstOpenTransactionOffset = firstOpenTransactionOffset;
         this.openTransactionSinceMs = openTransactionSinceMs;
+        this.areProducersKnown = areProducersKnown;
         this.segments = segments;
         this.hasAborted = hasAborted;
         this.abortedCheck = abortedCheck;
@@ -90,6 +93,11 @@ public final class LogView implements ReadableLog {
      */
     public long firstOpenTransactionOffset() {
         return firstOpenTransactionOffset;
+    }
+
+    /** If not, {@link #firstOpenTransactionOffset} is only a lower limit. */
+    public boolean areProducersKnown() {
+        return areProducersKnown;
     }
 
     /** The start of the oldest open transaction, in Unix milliseconds; -1 if none is open. */
