@@ -125,10 +125,23 @@ final class LogTruncation {
         return new Boundary(position, end, end < offset);
     }
 
-    /** Whether a truncation would reach damage first, and drop the records from there on. */
+    /**
+     * Whether a truncation would reach damage first, and drop the records from there on. It also
+     * reads the earlier segments that it needs for the producer state.
+     */
     boolean isDamagedBefore(long offset) throws IOException {
-        return offset < state.endOffset()
-                && boundaryBefore(segmentBefore(offset), offset).isDamage();
+        if (offset >= state.endOffset()) {
+            return false;
+        }
+        Segment segment = segmentBefore(offset);
+        Boundary boundary = boundaryBefore(segment, offset);
+        long replayStart = new ProducerRecovery(state).replayStart(boundary.offset());
+        while (!boundary.isDamage() && segment.baseOffset() > replayStart) {
+            long end = segment.baseOffset();
+            segment = segmentBefore(end);
+            boundary = boundaryBefore(segment, end);
+        }
+        return boundary.isDamage();
     }
 
     private Segment segmentBefore(long offset) {

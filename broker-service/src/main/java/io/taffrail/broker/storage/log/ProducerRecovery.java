@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.log;
 
+import io.taffrail.broker.storage.Checkpoint;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.producer.ProducerEntry;
@@ -83,6 +84,18 @@ final class ProducerRecovery {
     /** Whether batches were skipped or unreadable, so that the rebuilt indexes may be wrong. */
     boolean hasFoundDamage() {
         return hasFoundDamage;
+    }
+
+    /** The offset from which a rebuild would read batches if the log ended there. */
+    long replayStart(long endOffset) throws IOException {
+        long first = state.segments.getFirst().baseOffset();
+        for (long offset : snapshots().subSet(first, true, endOffset, true).descendingSet()) {
+            Path path = LogFiles.path(state.directory, offset, LogFiles.SNAPSHOT);
+            if (ProducerSnapshot.isIntact(Checkpoint.readAll(state.disk, path))) {
+                return offset;
+            }
+        }
+        return first;
     }
 
     private NavigableSet<Long> snapshots() throws IOException {

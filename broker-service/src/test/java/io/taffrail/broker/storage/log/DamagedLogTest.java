@@ -216,4 +216,37 @@ class DamagedLogTest {
 
         assertThat(at.open(false).view().endOffset()).isEqualTo(3);
     }
+
+    /** The replica leaves the ISR on this prediction, before it loses committed records. */
+    @ParameterizedTest(name = "damaged: {0}, snapshot: {1}")
+    @CsvSource({
+        "true, missing, true",
+        "true, damaged, true",
+        "true, intact, false",
+        "false, missing, false",
+        "false, intact, false"
+    })
+    void aTruncationIsKnownInAdvanceToDropAnEarlierSegment(
+            boolean isDamaged, String snapshot, boolean isDropped) throws IOException {
+        fillUntilRolled();
+        long offset = at.log.view().endOffset();
+        at.append(batch(1));
+        stop();
+        if (isDamaged) {
+            truncate(batch(1).remaining() + 5);
+        }
+        at.open(true);
+        Path atRoll = LogFiles.path(at.directory, offset - 1, LogFiles.SNAPSHOT);
+        if (snapshot.equals("missing")) {
+            Files.delete(atRoll);
+        } else if (snapshot.equals("damaged")) {
+            Files.write(atRoll, new byte[20]);
+        }
+
+        boolean isPredicted = at.log.isDamagedBefore(offset);
+        at.log.truncateTo(offset, NOW_MS);
+
+        assertThat(at.log.view().endOffset() < offset).isEqualTo(isDropped);
+        assertThat(isPredicted).isEqualTo(isDropped);
+    }
 }
