@@ -6,6 +6,7 @@ import io.taffrail.simulation.BugHunt;
 import io.taffrail.simulation.MutantLoader;
 import io.taffrail.simulation.MutantLoader.Behaviour;
 import io.taffrail.simulation.Seeds;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,12 +59,27 @@ class QueueSimulationTest {
     @CsvSource({
         "a failed dead letter counts as written, DeadLetters, isWritten, TRUE",
         "the next record of a key does not wait for the write, Queue, mustReplicateBeforeDelivery, NOTHING",
-        "a late write replaces a newer one, StateTable, isNewer, TRUE",
         "the state log is read before it is complete, StateTable, isFullyVisible, TRUE",
     })
     void findsRarePlantedBugs(String what, String className, String method, Behaviour behaviour)
             throws Exception {
         find(what, className, method, behaviour);
+    }
+
+    @Test
+    void aLateWriteDoesNotReplaceANewerOne() {
+        assertThat(LongStream.range(0, 3).map(seed -> new LateWriteSimulation(seed).run()))
+                .containsOnly(5L);
+    }
+
+    @Test
+    @Tag("swarm")
+    @Tag("planted-bugs")
+    void findsALateWriteThatReplacesANewerOne() throws Exception {
+        BugHunt.in(
+                        LateWriteSimulation.class,
+                        new MutantLoader("broker.queue.StateTable", "isNewer", Behaviour.TRUE))
+                .mustFind("a late write replaces a newer one", 20);
     }
 
     private static void find(String what, String className, String method, Behaviour behaviour)
