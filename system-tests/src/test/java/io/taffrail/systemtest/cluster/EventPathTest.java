@@ -36,6 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
  * failures are reported at both.
  */
 @Tag("system")
+@Tag("swarm")
+@Tag("events")
 class EventPathTest {
 
     private static final String SECRET = "example-secret-of-the-sender";

@@ -45,7 +45,7 @@ public class FaultRunTest {
 
     @Test
     @Tag("swarm")
-    @Tag("copies")
+    @Tag("standby")
     void theStoreAndTheStandbyFollowAPurgeAndANewPartitionDuringFaults() {
         mix(
                 "--rate 10 --mix kill-leader,pause-3-controller,restart-gateway,vanish-many-workers,add-partition,purge");

@@ -21,6 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Three senders' libraries deliver through nginx to a secured node, which is killed meanwhile. */
 @Tag("system")
+@Tag("swarm")
+@Tag("events")
 class InboundSendersTest {
 
     private static final int EVENTS = 10_000;

@@ -27,6 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
  * the way back.
  */
 @Tag("system")
+@Tag("swarm")
+@Tag("standby")
 class StandbyGuideTest {
 
     private static final String USERS = "/v3/clusters/local/users";

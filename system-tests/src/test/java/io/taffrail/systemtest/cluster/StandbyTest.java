@@ -46,7 +46,7 @@ class StandbyTest {
 
     @Test
     @Tag("swarm")
-    @Tag("copies")
+    @Tag("standby")
     void threeNodesSwitchToTheirStandby() throws Exception {
         switchTwice(3, 500);
     }

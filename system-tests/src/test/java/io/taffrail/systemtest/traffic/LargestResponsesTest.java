@@ -55,6 +55,8 @@ import org.junit.jupiter.api.io.TempDir;
  * equal keys may be rejected instead.
  */
 @Tag("system")
+@Tag("swarm")
+@Tag("load")
 class LargestResponsesTest {
 
     private static final int AT_ONCE = 3;
