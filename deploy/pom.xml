@@ -51,7 +51,11 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Testcontainers' watchman is an image of its own, which a closed network cannot pull. -->
-          <environmentVariables><TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED></environmentVariables>
+          <environmentVariables>
+            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+            <!-- Inside a container, Testcontainers would pull an image to find the engine's address. -->
+            <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
+          </environmentVariables>
         </configuration>
       </plugin>
     </plugins>
