@@ -2,10 +2,15 @@
 
 import itertools
 import sys
+import threading
 import time
+from concurrent.futures import Future, wait
 from typing import Callable
 
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, KafkaException, Producer, TopicPartition, libversion
+
+# From 2.10 on, librdkafka can wait forever for a coordinator that has left the metadata: its issue 5511.
+HANG_S = 45 if libversion()[1] >= 0x020A0000 else None
 
 
 def retry(operation: Callable[[], None]) -> None:
@@ -29,8 +34,29 @@ def committed(consumer: Consumer) -> list[TopicPartition]:
         time.sleep(0.1)
 
 
-def abort(producer: Producer, consumer: Consumer) -> None:
-    retry(producer.abort_transaction)
+def send_offsets(producer: Producer, consumer: Consumer) -> bool:
+    """Returns False if the call hangs. It then ignores its timeout, so it needs a thread."""
+    positions, group = consumer.position(consumer.assignment()), consumer.consumer_group_metadata()
+    sent: Future[bool] = Future()
+
+    def send() -> None:
+        try:
+            retry(lambda: producer.send_offsets_to_transaction(positions, group))
+            sent.set_result(True)
+        except KafkaException as failure:
+            sent.set_exception(failure)
+
+    threading.Thread(target=send, daemon=True).start()
+    return bool(wait([sent], HANG_S).done) and sent.result()
+
+
+def start_producer(bootstrap: str, target: str) -> Producer:
+    producer = Producer({"bootstrap.servers": bootstrap, "transactional.id": target + "-writer", "transaction.timeout.ms": 300_000})
+    retry(producer.init_transactions)
+    return producer
+
+
+def rewind(consumer: Consumer) -> None:
     for position in committed(consumer):
         if position.offset < 0:
             position.offset = OFFSET_BEGINNING
@@ -39,12 +65,10 @@ def abort(producer: Producer, consumer: Consumer) -> None:
 
 def main(bootstrap: str, source: str, target: str, protocol: str) -> None:
     print("librdkafka", libversion()[0], file=sys.stderr)
-    common = {"bootstrap.servers": bootstrap}
     # Old versions reject the setting.
     chosen = {} if protocol == "classic" else {"group.protocol": protocol}
-    consumer = Consumer({**common, **chosen, "group.id": target, "enable.auto.commit": False, "auto.offset.reset": "earliest"})
-    producer = Producer({**common, "transactional.id": target + "-writer", "transaction.timeout.ms": 300_000})
-    retry(producer.init_transactions)
+    consumer = Consumer({"bootstrap.servers": bootstrap, **chosen, "group.id": target, "enable.auto.commit": False, "auto.offset.reset": "earliest"})
+    producer = start_producer(bootstrap, target)
     consumer.subscribe([source])
     numbers = itertools.count(1)
     while True:
@@ -55,15 +79,19 @@ def main(bootstrap: str, source: str, target: str, protocol: str) -> None:
         try:
             for record in records:
                 producer.produce(target, record.value())
-            positions = consumer.position(consumer.assignment())
-            retry(lambda: producer.send_offsets_to_transaction(positions, consumer.consumer_group_metadata()))
+            if not send_offsets(producer, consumer):
+                print("send_offsets_to_transaction hangs: replacing the producer", file=sys.stderr)
+                producer = start_producer(bootstrap, target)
+                rewind(consumer)
+                continue
             if next(numbers) % 3:
                 retry(producer.commit_transaction)
                 continue
         except KafkaException as failure:
             if not failure.args[0].txn_requires_abort():
                 raise
-        abort(producer, consumer)
+        retry(producer.abort_transaction)
+        rewind(consumer)
 
 
 main(*sys.argv[1:])

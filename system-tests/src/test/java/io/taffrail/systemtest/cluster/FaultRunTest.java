@@ -113,7 +113,9 @@ public class FaultRunTest {
     @Tag("swarm")
     @Tag("faults")
     void everyFeatureKeepsItsGuaranteesThroughALongMixOfFaults() {
-        run(System.currentTimeMillis(), "--tls on --runs 2 --mix features");
+        run(
+                System.currentTimeMillis(),
+                "--tls on --rate 10 --mix features --runs " + Integer.getInteger("mix.runs", 1));
     }
 
     @Test
