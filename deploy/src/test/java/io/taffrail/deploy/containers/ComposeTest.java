@@ -179,6 +179,7 @@ class ComposeTest {
         Path plugins = Files.createDirectories(Path.of("target", "plugins")).toAbsolutePath();
         Map<String, String> withConnect = new HashMap<>(VARIABLES);
         withConnect.put("COMPOSE_PROFILES", "connect");
+        withConnect.put("CONNECT_BIND", ADDRESS);
         withConnect.put("CONNECT_PLUGINS", plugins.toString());
         try {
             engine.compose(withConnect, "up", "-d", "--no-build", "connect");
