@@ -115,7 +115,7 @@ public class FaultRunTest {
     void everyFeatureKeepsItsGuaranteesThroughALongMixOfFaults() {
         run(
                 System.currentTimeMillis(),
-                "--tls on --rate 10 --mix features --runs " + Integer.getInteger("mix.runs", 1));
+                "--tls on --mix features --runs " + Integer.getInteger("mix.runs", 1));
     }
 
     @Test
