@@ -85,7 +85,7 @@ class MovingFromKafkaTest {
             example.follow(
                     "until taffrail mirror promote"
                             + source
-                            + " 2>/dev/null; do sleep 1; done; kill $!",
+                            + " 2>/dev/null; do sleep 1; done; kill -- -$!",
                     "promoted 1 topic");
             write(example, 301, 400, there);
 
