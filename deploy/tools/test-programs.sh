@@ -134,7 +134,7 @@ check_test_programs() {
     has busybox || lacks BusyBox busybox busybox busybox -
     if [ "$(uname -m)" = x86_64 ]; then has qemu-x86_64 || lacks QEMU qemu-user qemu-user qemu-x86_64 -; fi
   fi
-  if selects_part deployment && [ "$(uname -s)" = Linux ]; then check_kubernetes_programs; fi
+  if selects_part kubernetes && [ "$(uname -s)" = Linux ]; then check_kubernetes_programs; fi
   if { [ "$mode" = swarm ] || [ "$mode" = part ]; } && selects system-tests && [ "$(uname -s)" = Linux ]; then check_librdkafka; fi
   if selects system-tests; then check_conda_program SeaweedFS seaweedfs weed; fi
   # Only root can install the Debian package and start a container engine. Other users skip these tests, and the summary says so.

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The procedures of docs/guides/kubernetes.md, with helm and a real API server. */
 @Tag("swarm")
-@Tag("deployment")
+@Tag("kubernetes")
 class ChartUpgradeTest {
 
     private static final String KINDS =

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The procedures of docs/guides/kubernetes.md, with a real controller manager. */
 @Tag("swarm")
-@Tag("deployment")
+@Tag("kubernetes")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class RolloutTest {
 

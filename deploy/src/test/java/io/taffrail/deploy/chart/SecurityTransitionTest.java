@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Secures a running release as the guide says, under load, with local processes as its pods. */
 @Tag("swarm")
-@Tag("deployment")
+@Tag("kubernetes")
 class SecurityTransitionTest {
 
     private static final String SECURED =
