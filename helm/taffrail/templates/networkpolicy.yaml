@@ -36,7 +36,7 @@ spec:
         - podSelector:
             matchLabels: {{- include "taffrail.selector" (list $ "test") | nindent 14 }}
 {{- range $command := list "backup" "mirror" }}
-{{- if (get $.Values $command).enabled }}
+{{- if (get $.Values $command | default dict).enabled }}
         - podSelector:
             matchLabels: {{- include "taffrail.selector" (list $ $command) | nindent 14 }}
 {{- end }}

@@ -3,10 +3,16 @@ package io.taffrail.deploy.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pods that run the command line: mirrors and backups. */
 class CommandPodsTest {
@@ -119,5 +125,31 @@ class CommandPodsTest {
                 .isEqualTo("/etc/taffrail/tls");
         assertThat(job.pod("volumes", "backups", "persistentVolumeClaim", "claimName"))
                 .isEqualTo("kept");
+    }
+
+    /**
+     * With {@code --reuse-values}, an older release lacks the newer sections. Null removes them.
+     */
+    @Test
+    void theValuesOfAnOlderReleaseGiveTheSameManifests(@TempDir Path directory) throws IOException {
+        Path values =
+                Files.writeString(
+                        directory.resolve("values.yaml"),
+                        "{backup: null, mirror: null, tieredStorage: null, networkPolicy: {enabled: true}}");
+
+        assertThat(Chart.with(values)).isEqualTo(Chart.set("networkPolicy.enabled", true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"backup", "mirror"})
+    void aCommandWithoutItsDefaultsIsRejected(String command, @TempDir Path directory)
+            throws IOException {
+        Path values =
+                Files.writeString(
+                        directory.resolve("values.yaml"),
+                        command + ": {enabled: true, options: null}");
+
+        assertThatThrownBy(() -> Chart.with(values))
+                .hasMessageContaining("use --reset-then-reuse-values");
     }
 }
