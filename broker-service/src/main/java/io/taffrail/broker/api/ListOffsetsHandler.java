@@ -185,11 +185,9 @@ final class ListOffsetsHandler implements ApiHandler {
                         : view.highWatermark();
         try {
             long timestamp = requested.timestamp();
-            boolean isEndKnown =
-                    view.isHighWatermarkCurrent()
-                            && (request.isolationLevel() != READ_COMMITTED
-                                    || log.areProducersKnown());
-            if (!isEndKnown && timestamp != EARLIEST && timestamp != EARLIEST_LOCAL) {
+            if (!view.isHighWatermarkCurrent()
+                    && timestamp != EARLIEST
+                    && timestamp != EARLIEST_LOCAL) {
                 // A previous leader may have exposed more, and the end offset must not appear to
                 // decrease.
                 return Errors.OFFSET_NOT_AVAILABLE;

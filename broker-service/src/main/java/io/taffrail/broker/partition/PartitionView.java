@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param isLeader whether this broker is the leader
  * @param isHighWatermarkCurrent whether the high watermark has reached the start offset of the
  *     leader's epoch; until then, a previous leader may have exposed more than this one knows to be
- *     replicated. It is also false while the topic is being restored
+ *     replicated. It is also false while the topic is being restored, and while the log does not
+ *     know its open transactions
  * @param isIsolated whether this leader is isolated and has probably been replaced, so clients
  *     should look for the new one
  * @param remote the uploaded records; null if the partition was never tiered
@@ -48,7 +49,7 @@ public record PartitionView(
                 state.highWatermark(),
                 state.leaderEpoch(),
                 true,
-                state.isHighWatermarkCurrent() && !isRestoring,
+                state.isHighWatermarkCurrent() && !isRestoring && log.areProducersKnown(),
                 isIsolated);
     }
 

@@ -64,7 +64,9 @@ class ListOffsetsTest {
         broker.otherHasAll();
 
         try (var handler = new OneHandler(new ListOffsetsHandler(broker.partitions()))) {
-            assertThat(ask(handler, (short) 5)).isEqualTo(Errors.NONE);
+            assertThat(broker.partition().view().isHighWatermarkCurrent())
+                    .as("fetches and queues know the end")
+                    .isFalse();
             assertThat(ask(handler, LoneBroker.TOPIC, (short) 5, IsolationLevel.READ_COMMITTED))
                     .isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
 

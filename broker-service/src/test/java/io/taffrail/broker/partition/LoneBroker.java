@@ -205,13 +205,14 @@ public final class LoneBroker {
 
     /** Starts a truncation that cannot finish. */
     public void truncateWithoutDescriptors(long offset) {
-        disk.rejectListings(true);
+        // The check for damage comes first.
+        disk.rejectListingsAfter(1);
         var end = new Divergence.EpochEnd(leaderEpoch(), offset);
         var _ = partition().replicate(leaderEpoch(), new LeaderResponse.Diverges(end));
     }
 
     public void freeDescriptors() {
-        disk.rejectListings(false);
+        disk.rejectListingsAfter(Long.MAX_VALUE);
         partitions.tidy(Long.MAX_VALUE);
     }
 

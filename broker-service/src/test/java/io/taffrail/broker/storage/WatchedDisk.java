@@ -18,7 +18,7 @@ public final class WatchedDisk implements Disk {
     private final List<WatchedFile> open = new ArrayList<>();
     private final List<String> changes = new ArrayList<>();
     private boolean rejectsDirectorySyncs;
-    private boolean rejectsListings;
+    private long listingsLeft = Long.MAX_VALUE;
     private long appendsLeft = Long.MAX_VALUE;
 
     /** The sorted names of the open files, once per handle. */
@@ -48,8 +48,8 @@ public final class WatchedDisk implements Disk {
         rejectsDirectorySyncs = rejects;
     }
 
-    public void rejectListings(boolean rejects) {
-        rejectsListings = rejects;
+    public void rejectListingsAfter(long count) {
+        listingsLeft = count;
     }
 
     public void makeRoom() {
@@ -91,7 +91,7 @@ public final class WatchedDisk implements Disk {
 
     @Override
     public List<String> list(Path directory) throws IOException {
-        if (rejectsListings) {
+        if (listingsLeft-- <= 0) {
             throw DiskFullException.ofDescriptors(directory, new IOException());
         }
         return disk.list(directory);
