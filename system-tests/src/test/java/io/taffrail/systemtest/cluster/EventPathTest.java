@@ -181,13 +181,7 @@ class EventPathTest {
         awaitProblems("inbound_unverified", 0);
 
         String next =
-                soon().ignoreExceptionsMatching(
-                                e -> e.toString().contains("election is in progress"))
-                        .until(
-                                () -> cluster.json("inbound rotate rotated in --overlap 0s"),
-                                _ -> true)
-                        .get("secret")
-                        .asString();
+                cluster.json("inbound rotate rotated in --overlap 0s").get("secret").asString();
         soon().until(() ->
                 push(path, "mistyped", "d1", "{}") == 401
                         && cluster.attempt("cluster health")

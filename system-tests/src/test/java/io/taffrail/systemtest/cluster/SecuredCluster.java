@@ -2,6 +2,7 @@ package io.taffrail.systemtest.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.systemtest.Program;
@@ -19,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -103,9 +106,20 @@ final class SecuredCluster implements AutoCloseable {
     }
 
     String run(String line) {
-        Program result = attempt(line);
+        Program result = afterElections(() -> attempt(line), Program::output);
         assertThat(result.exitCode()).as("%s: %s", line, result.output()).isZero();
         return result.output();
+    }
+
+    /** A pause on a busy machine can cause an election, during which changes are rejected. */
+    private static <T> T afterElections(Callable<T> request, Function<T, String> text) {
+        return await().dontCatchUncaughtExceptions()
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .atMost(Duration.ofMinutes(10))
+                .until(
+                        request,
+                        result -> !text.apply(result).contains("is not the active controller"));
     }
 
     JsonNode json(String line) {
@@ -150,13 +164,16 @@ final class SecuredCluster implements AutoCloseable {
     /** A request of the administrator, which must succeed. In its JSON, ' stands for ". */
     String call(String method, String path, String body) throws Exception {
         HttpResponse<String> response =
-                send(
-                        adminAuthorization,
-                        method,
-                        path,
-                        body.replace('\'', '"'),
-                        "Content-Type",
-                        "application/json");
+                afterElections(
+                        () ->
+                                send(
+                                        adminAuthorization,
+                                        method,
+                                        path,
+                                        body.replace('\'', '"'),
+                                        "Content-Type",
+                                        "application/json"),
+                        HttpResponse::body);
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);
         return response.body();
     }
