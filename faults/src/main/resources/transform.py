@@ -5,15 +5,17 @@ import sys
 import threading
 import time
 from concurrent.futures import Future, wait
-from typing import Callable
+from typing import Callable, TypeVar
 
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, KafkaException, Producer, TopicPartition, libversion
 
-# From 2.10 on, librdkafka can wait forever for a coordinator that has left the metadata: its issue 5511.
-HANG_S = 45 if libversion()[1] >= 0x020A0000 else None
+T = TypeVar("T")
+
+# A current librdkafka can wait forever for a coordinator that has left the metadata: its issue 5511.
+HANG_S = 45 if libversion()[1] >= 0x020C0000 else None
 
 
-def retry(operation: Callable[[], None]) -> None:
+def retry(operation: Callable[[], T]) -> T:
     while True:
         try:
             return operation()
@@ -41,7 +43,7 @@ def send_offsets(producer: Producer, consumer: Consumer) -> bool:
 
     def send() -> None:
         try:
-            retry(lambda: producer.send_offsets_to_transaction(positions, group))
+            producer.send_offsets_to_transaction(positions, group)
             sent.set_result(True)
         except KafkaException as failure:
             sent.set_exception(failure)
@@ -79,7 +81,7 @@ def main(bootstrap: str, source: str, target: str, protocol: str) -> None:
         try:
             for record in records:
                 producer.produce(target, record.value())
-            if not send_offsets(producer, consumer):
+            if not retry(lambda: send_offsets(producer, consumer)):
                 print("send_offsets_to_transaction hangs: replacing the producer", file=sys.stderr)
                 producer = start_producer(bootstrap, target)
                 rewind(consumer)
