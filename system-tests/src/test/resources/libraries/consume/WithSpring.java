@@ -28,7 +28,10 @@ void main(String[] args) {
                     closed.complete(status);
                 }
             };
-    new StandardWebSocketClient().execute(handler, args[0]).join();
+    var client = new StandardWebSocketClient();
+    // Many programs start at once, so a TLS handshake can exceed the default of 5 s.
+    client.setUserProperties(Map.of("org.apache.tomcat.websocket.IO_TIMEOUT_MS", "60000"));
+    client.execute(handler, args[0]).join();
     IO.println("closed with " + closed.join());
 }
 

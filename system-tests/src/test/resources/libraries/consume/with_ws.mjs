@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { readSync, writeSync } from "node:fs";
 import WebSocket from "ws";
 
 const [url, rate, count] = process.argv.slice(2);
@@ -15,7 +14,9 @@ socket.on("message", (data) => {
   const aheadMs = startMs + (1000 * offset) / rate - performance.now();
   if (aheadMs > 1) Atomics.wait(idle, 0, 0, aheadMs);
   if (offset < count) return;
-  writeSync(1, "processed\n");
-  readSync(0, Buffer.alloc(1));
-  socket.close(1000);
+  // Over TLS, the earlier pongs wait for the event loop. Later ones would confirm unprocessed records.
+  socket.pong = () => {};
+  console.log("processed");
+  process.stdin.once("data", () => socket.close(1000));
 });
+socket.on("close", (code, reason) => console.log(`closed with ${code} ${reason} after ${offset} records`));

@@ -26,15 +26,20 @@ public final class ReadWindow {
     private static final int WHOLE_FRAME_RECORDS = 16;
 
     /**
-     * Node.js's {@code ws} drops a connection that has 60 pings in one read of 64 kB. This many
-     * records between pings prevent that, and a window that is smaller than a read has fewer pings.
+     * Node.js's {@code ws} drops a connection that has 60 unsent pongs. Over TLS, it sends none
+     * until it has handled all its input.
+     */
+    private static final int PINGS_IN_FLIGHT_MAX = 50;
+
+    /**
+     * With this many records between pings, a read of 64 kB has fewer than 60, and a member that
+     * slows down to one record in 20 s still reaches a ping in time.
      */
     private static final int SAFE_PING_RECORDS = 12;
 
+    private static final int SMALL_WINDOW_RECORDS = 1_024;
     private static final int PINGS_PER_SMALL_WINDOW = 32;
-
-    /** A member that slows down to one record in 20 s must still reach a ping within a timeout. */
-    private static final int PINGS_PER_LARGE_WINDOW = 80;
+    private static final int PINGS_PER_LARGE_WINDOW = 40;
 
     /**
      * Each multiple of this many unconfirmed records adds one timeout, for a client that slows down
@@ -64,6 +69,8 @@ public final class ReadWindow {
     private long confirmedRecords;
     private long pingedPosition;
     private long confirmedPosition;
+    private long sentPings;
+    private long confirmedPings;
     private long bytesSincePing;
     private long firstWaitMs = -1;
     private long size = SUBSCRIBER.recordsMin();
@@ -90,14 +97,15 @@ public final class ReadWindow {
      *
      * @param records how many were sent before it
      */
-    public record Ping(long position, long records, long sentMs) {
-        public static final int BYTES = 3 * Long.BYTES;
+    public record Ping(long position, long records, long sentMs, long number) {
+        public static final int BYTES = 4 * Long.BYTES;
 
         public byte[] toBytes() {
             return ByteBuffer.allocate(BYTES)
                     .putLong(position)
                     .putLong(records)
                     .putLong(sentMs)
+                    .putLong(number)
                     .array();
         }
 
@@ -105,7 +113,7 @@ public final class ReadWindow {
         public static @Nullable Ping parse(byte[] payload) {
             ByteBuffer in = ByteBuffer.wrap(payload);
             return payload.length == BYTES
-                    ? new Ping(in.getLong(), in.getLong(), in.getLong())
+                    ? new Ping(in.getLong(), in.getLong(), in.getLong(), in.getLong())
                     : null;
         }
     }
@@ -131,7 +139,9 @@ public final class ReadWindow {
      * @param ownRecords {@link #sentRecords} after its last record
      */
     public boolean hasRoom(long ownRecords) {
-        return isUnpaced || ownRecords <= confirmedRecords || room() > 0;
+        return isUnpaced
+                || ownRecords <= confirmedRecords
+                || (room() > 0 && sentPings - confirmedPings < PINGS_IN_FLIGHT_MAX);
     }
 
     private long room() {
@@ -167,7 +177,7 @@ public final class ReadWindow {
         }
         if (isMember()) {
             long small = Math.min(Math.ceilDiv(size, PINGS_PER_SMALL_WINDOW), SAFE_PING_RECORDS);
-            return Math.max(small, size / PINGS_PER_LARGE_WINDOW);
+            return size <= SMALL_WINDOW_RECORDS ? small : size / PINGS_PER_LARGE_WINDOW;
         }
         // The last quarter of a subscriber's window is sent while the pong is in flight.
         return size - size / 4;
@@ -215,8 +225,13 @@ public final class ReadWindow {
     public Ping ping(long position) {
         pingedPosition = position;
         pingedRecords = sentRecords;
+        // Node.js reads at most 2 MB at once, so pings this far apart need not limit the
+        // throughput.
+        if (bytesSincePing < PING_BYTES) {
+            sentPings++;
+        }
         bytesSincePing = 0;
-        return new Ping(position, sentRecords, nowMs());
+        return new Ping(position, sentRecords, nowMs(), sentPings);
     }
 
     /** Confirms this ping and all earlier ones. Returns false if it is not an outstanding ping. */
@@ -228,6 +243,7 @@ public final class ReadWindow {
         }
         isUnpaced = false;
         confirmedPosition = ping.position();
+        confirmedPings = ping.number();
         if (ping.records() > confirmedRecords) {
             resize(ping.records() - confirmedRecords, ping.sentMs());
             confirmedRecords = ping.records();

@@ -80,6 +80,20 @@ class ReadWindowTest implements Clock {
         }
     }
 
+    /** Over TLS, Node.js sends no pong until it has handled all its input, up to 2 MB. */
+    @ParameterizedTest
+    @CsvSource({"5, 0", "100, 30", "500, 0", "500, 30", "50000, 0", "5000000, 30"})
+    void aPacedMemberHasFewerThan60PingsInItsInput(double recordsPerSecond, int delayMs) {
+        window.joinGroup();
+        for (int i = 0; i < 5_000; i++) {
+            fill(recordsPerSecond, delayMs);
+            long inputEnd = pongs.element().ping().records() + (2 << 20) / 150;
+            assertThat(pongs.stream().takeWhile(each -> each.ping().records() <= inputEnd).count())
+                    .isLessThan(60);
+            receivePong();
+        }
+    }
+
     @Test
     void aSlowSubscriberConfirmsItsRecordsInTime() {
         read(0.05, 0, 3_600_000);
@@ -98,7 +112,7 @@ class ReadWindowTest implements Clock {
     void aPongConfirmsOnlyWhatWasSentAndOnlyOnce() {
         window.sent(5, 1);
         ReadWindow.Ping ping = window.ping(7);
-        assertThat(window.pong(new ReadWindow.Ping(8, 5, 0))).isFalse();
+        assertThat(window.pong(new ReadWindow.Ping(8, 5, 0, 1))).isFalse();
         assertThat(window.pong(ping)).isTrue();
         assertThat(window.pong(ping)).isFalse();
     }

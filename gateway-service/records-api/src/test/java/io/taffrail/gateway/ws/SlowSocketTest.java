@@ -158,7 +158,7 @@ class SlowSocketTest {
             assertThat(socket.offer(new EncodedRecords(half, 0, new int[] {half.length}, 1), 0, 1))
                     .isEqualTo(1);
         }
-        assertThat(client.text().split("(?s)\u0089\u0018.{24}", -1))
+        assertThat(client.text().split("(?s)\u0089\\x20.{32}", -1))
                 .extracting(String::length)
                 .containsExactly(2 * half.length, 2 * half.length, half.length);
     }
