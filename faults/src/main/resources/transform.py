@@ -11,7 +11,7 @@ from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, KafkaExcepti
 
 T = TypeVar("T")
 
-# A current librdkafka can wait forever for a coordinator that has left the metadata: its issue 5511.
+# librdkafka 2.12 or later can wait forever for a coordinator that has left the metadata: its issue 5511.
 HANG_S = 45 if libversion()[1] >= 0x020C0000 else None
 
 

@@ -15,7 +15,7 @@ socket.on("message", (data) => {
   if (aheadMs > 1) Atomics.wait(idle, 0, 0, aheadMs);
   if (offset < count) return;
   // Over TLS, the earlier pongs wait for the event loop. Later ones would confirm unprocessed records.
-  socket.pong = () => {};
+  socket.pong = (_data, _mask, done) => done?.();
   console.log("processed");
   process.stdin.once("data", () => socket.close(1000));
 });

@@ -180,7 +180,8 @@ public final class ReadWindow {
             return size <= SMALL_WINDOW_RECORDS ? small : size / PINGS_PER_LARGE_WINDOW;
         }
         // The last quarter of a subscriber's window is sent while the pong is in flight.
-        return size - size / 4;
+        // Beyond the window, the pings grow further apart, so that few are in flight.
+        return Math.max(size - size / 4, (pingedRecords - confirmedRecords) / 4);
     }
 
     /** The first pong may only be late, so the start of the backlog has frequent pings. */
@@ -202,6 +203,10 @@ public final class ReadWindow {
 
     public long sentRecords() {
         return sentRecords;
+    }
+
+    public boolean hasPinged() {
+        return pingedPosition > 0;
     }
 
     public boolean hasUnconfirmed() {

@@ -94,6 +94,16 @@ class ReadWindowTest implements Clock {
         }
     }
 
+    /** As with {@code on_slow=skip}, or with many subscriptions on one socket. */
+    @Test
+    void aSubscriberThatExceedsItsWindowHasFewerThan60PingsIn2Megabytes() {
+        while (window.sentRecords() < (2 << 20) / 150) {
+            send(50_000, 30);
+        }
+
+        assertThat(pongs.size()).isLessThan(60);
+    }
+
     @Test
     void aSlowSubscriberConfirmsItsRecordsInTime() {
         read(0.05, 0, 3_600_000);

@@ -133,7 +133,7 @@ public final class Socket {
                 window.joinGroup();
             }
         }
-        ping();
+        writeIfOpen(() -> window.hasPinged() ? 0 : writePing());
     }
 
     /**

@@ -151,6 +151,16 @@ class SlowSocketTest {
     }
 
     @Test
+    void onlyTheFirstSubscriptionSendsAPing() {
+        client.room = Integer.MAX_VALUE;
+        for (int i = 0; i < 100; i++) {
+            socket.beginSubscription(false);
+        }
+
+        assertThat(client.bytes().length).isEqualTo(WebSocketFrames.PING_FRAME_BYTES);
+    }
+
+    @Test
     void pingsTravelBetweenTheRecordsOfABacklog() throws Exception {
         client.room = Integer.MAX_VALUE;
         byte[] half = "r".repeat(ReadWindow.PING_BYTES / 2).getBytes(StandardCharsets.US_ASCII);
