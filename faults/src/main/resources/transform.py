@@ -25,8 +25,16 @@ def retry(operation: Callable[[], T]) -> T:
 
 
 def committed(consumer: Consumer) -> list[TopicPartition]:
-    """When the coordinator moves, librdkafka looks for the new one, but leaves the retry to its caller."""
-    moving = (KafkaError.NOT_COORDINATOR, KafkaError.COORDINATOR_NOT_AVAILABLE, KafkaError.COORDINATOR_LOAD_IN_PROGRESS)
+    """When the coordinator moves or is silent, librdkafka looks for the new one, but leaves the retry to its caller."""
+    moving = (
+        KafkaError.NOT_COORDINATOR,
+        KafkaError.COORDINATOR_NOT_AVAILABLE,
+        KafkaError.COORDINATOR_LOAD_IN_PROGRESS,
+        KafkaError._TIMED_OUT,
+        KafkaError._TIMED_OUT_QUEUE,
+        KafkaError._TRANSPORT,
+        KafkaError._WAIT_COORD,
+    )
     while True:
         try:
             return consumer.committed(consumer.assignment())
