@@ -31,7 +31,7 @@ final class Clocks {
                 clock("clock-back-gateway", FaultTarget.GATEWAY, "gateway", -GATEWAY_S));
     }
 
-    /** First restarts all nodes of the kind with libfaketime, one at a time. */
+    /** First restarts the nodes of the kind that do not have libfaketime yet, one at a time. */
     private static Fault clock(String name, FaultTarget role, String kind, int seconds) {
         String title = role == FaultTarget.CONTROLLER ? "active controller" : role.label();
         return Fault.of(
@@ -55,15 +55,12 @@ final class Clocks {
                         })
                 .withPreparation(context -> {
                     for (Node each : context.cluster().nodes(kind)) {
-                        enable(each, 0);
-                        restart(context, each);
+                        if (Files.notExists(file(each))) { enable(each, 0); restart(context, each); }
                     }
                 })
                 .withCleanUp(context -> {
                     for (Node each : context.cluster().nodes(kind)) {
-                        each.addVariables(Map.of("LD_PRELOAD", ""));
-                        restart(context, each);
-                        Files.deleteIfExists(file(each));
+                        if (Files.exists(file(each))) { each.addVariables(Map.of("LD_PRELOAD", "")); restart(context, each); Files.delete(file(each)); }
                     }
                 });
     }
