@@ -61,7 +61,9 @@ def send_offsets(producer: Producer, consumer: Consumer) -> bool:
 
 
 def start_producer(bootstrap: str, target: str) -> Producer:
-    producer = Producer({"bootstrap.servers": bootstrap, "transactional.id": target + "-writer", "transaction.timeout.ms": 300_000})
+    # By default, a transactional producer waits for a silent machine as long as for its transaction.
+    timeouts = {"transaction.timeout.ms": 300_000, "socket.timeout.ms": 30_000}
+    producer = Producer({"bootstrap.servers": bootstrap, "transactional.id": target + "-writer", **timeouts})
     retry(producer.init_transactions)
     return producer
 
@@ -97,6 +99,8 @@ def main(bootstrap: str, source: str, target: str, protocol: str) -> None:
             if next(numbers) % 3:
                 retry(producer.commit_transaction)
                 continue
+            # An abort waits for the batches in flight, but does not retry them.
+            producer.flush()
         except KafkaException as failure:
             if not failure.args[0].txn_requires_abort():
                 raise
