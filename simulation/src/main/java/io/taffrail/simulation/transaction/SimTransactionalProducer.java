@@ -80,7 +80,8 @@ final class SimTransactionalProducer {
     /** The open transaction, and the number of its requests that await a response. */
     private final class Open {
         private final Entry entry = ledger.begin(id);
-        private int missing;
+        private final Map<Integer, Integer> firstSequences = Map.copyOf(nextSequences);
+ private int missing;
         private boolean isOver;
     }
 
@@ -351,6 +352,11 @@ final class SimTransactionalProducer {
     private void end(Open open, boolean isCommitted) {
         open.isOver = true;
         open.entry.outcome(isCommitted ? Outcome.UNKNOWN : Outcome.NOT_COMMITTED);
+        if (!bumpsEpoch && !isCommitted && open.entry.number() % 4 == 0) {
+            // librdkafka reuses the sequences of aborted batches whose responses it has lost.
+            nextSequences.clear();
+            nextSequences.putAll(open.firstSequences);
+        }
         ProducerIdentity ended = identity;
         var plain =
                 new EndTxnRequestData()
@@ -443,7 +449,7 @@ final class SimTransactionalProducer {
         return switch (reason) {
             case PRODUCER_FENCED,
                     INVALID_PRODUCER_EPOCH,
-                    INVALID_PRODUCER_ID_MAPPING,
+                    INVALID_PRODUCER_ID_MAPPING, UNKNOWN_PRODUCER_ID,
                     INVALID_TXN_STATE,
                     TRANSACTION_ABORTABLE ->
                     true;

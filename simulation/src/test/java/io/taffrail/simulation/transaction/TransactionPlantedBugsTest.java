@@ -43,6 +43,7 @@ class TransactionPlantedBugsTest {
     @CsvSource({
         "a late marker ends the next transaction, storage.producer.ProducerStates, checkMarker, FIRST_CONSTANT",
         "an end counts before it is replicated, storage.producer.UnstableTransactions, awaitReplication, NOTHING",
+        "a reused sequence counts as a duplicate, storage.producer.ProducerEntry, isOfEndedTransaction, NOTHING",
         "a start is not confirmed, storage.log.ProducerCheck, unconfirmed, NOTHING",
         "an open transaction holds nothing back, storage.producer.UnstableTransactions, begin, NOTHING",
     })

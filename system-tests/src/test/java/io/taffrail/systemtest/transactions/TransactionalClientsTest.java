@@ -1,5 +1,8 @@
 package io.taffrail.systemtest.transactions;
 
+import io.taffrail.systemtest.Installed;
+import io.taffrail.systemtest.Program;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.systemtest.Node;
@@ -73,6 +76,21 @@ class TransactionalClientsTest {
                             .offset();
             assertThat(copiedTo).as("behind the last record").isGreaterThanOrEqualTo(7);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "a b c"})
+    void librdkafkaLosesNoRecordAfterItAbortsAnUnacknowledgedBatch(String values) throws Exception {
+        String servers = Node.shared().bootstrapServers();
+        String topic = "lost-response-" + values.length();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers))) {
+            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+        }
+
+        Program run = Program.run(Installed.PYTHON, "target/test-classes/clients/python/lost_response.py", servers, topic, values);
+
+        assertThat(run.exitCode()).as("%s", run.output()).isZero();
+        assertThat(String.join(" ", committed(servers, topic))).isEqualTo("first " + values);
     }
 
     /** The records that a {@code read_committed} consumer sees, up to the last stable offset. */

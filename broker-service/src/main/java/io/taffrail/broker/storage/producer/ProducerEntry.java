@@ -90,6 +90,16 @@ public record ProducerEntry(
         return behind > remembered && reaches <= contiguousRecords;
     }
 
+    /** Whether the sequence is not after the newest retained batch whose transaction has ended. */
+    boolean isOfEndedTransaction(int sequence) {
+        for (int slot = batchCount - 1; slot >= 0; slot--) {
+            if (txnFirstOffset < 0 || firstOffsets[slot] < txnFirstOffset) {
+                return ProducerSequence.distance(sequence, lastSequences[slot]) < CONTIGUOUS_RECORDS_MAX;
+            }
+        }
+        return false;
+    }
+
     /** An epoch started by a marker begins at sequence 0, regardless of rejected batches. */
     boolean isNext(int firstSequence) {
         return firstSequence == (batchCount == 0 ? 0 : ProducerSequence.plus(lastSequence(), 1));

@@ -127,6 +127,14 @@ public final class ProducerStates {
                                     + epoch
                                     + ": it must be 0");
         }
+        if (batch.isTransactional() && entry.isOfEndedTransaction(firstSequence)) {
+            // After an abort, librdkafka reuses the sequences of unacknowledged batches for other
+            // records. This error makes it abort and get a new epoch; an order error is fatal.
+            return wrong(
+                    ErrorCode.UNKNOWN_PRODUCER_ID,
+                    "sequence " + firstSequence + " of producer " + entry.producerId()
+                            + " belongs to a transaction that has ended: abort the current transaction, and repeat it in a new epoch");
+        }
         int slot = entry.slotOf(firstSequence, batch.lastSequence());
         if (slot >= 0) {
             return new Verdict.Duplicate(entry.firstOffsets()[slot], entry.lastOffsets()[slot]);

@@ -99,12 +99,32 @@ class TransactionTest {
     }
 
     @Test
-    void aDuplicateNeedsNoConfirmation() {
+    void aSequenceOfAnEndedTransactionIsNotAcknowledgedForOtherRecords() throws IOException {
         at.appendConfirmed(transactional(P, 0, 0, 2));
-        at.mark(P, 0, COMMIT);
-
         assertThat(at.append(transactional(P, 0, 0, 2))).isEqualTo(new Appended(0, 1, -1, 0, true));
+        at.mark(P, 0, ABORT);
+        at.log.close();
+        at.open(true);
+
+        for (int records = 1; records <= 3; records++) {
+            assertThat(reasonOf(at.append(transactional(P, 0, 0, records)))).isEqualTo(ErrorCode.UNKNOWN_PRODUCER_ID);
+        }
+        assertThat(reasonOf(at.append(transactional(P, 0, 3, 1)))).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(isUnconfirmed(at.append(transactional(P, 0, 2, 1)))).isTrue();
+        assertThat(at.appendConfirmed(transactional(P, 1, 0, 1))).isEqualTo(new Appended(3, 3, -1, 0, false));
+    }
+
+    @Test
+    void onlyTheBatchesOfTheOpenTransactionAreDuplicates() {
+        at.appendConfirmed(transactional(P, 0, Integer.MAX_VALUE, 1));
+        at.mark(P, 0, ABORT);
+
+        for (int sequence = 0; sequence < 4; sequence++) {
+            at.appendConfirmed(transactional(P, 0, sequence, 1));
+
+            assertThat(reasonOf(at.append(transactional(P, 0, Integer.MAX_VALUE, 1)))).isEqualTo(ErrorCode.UNKNOWN_PRODUCER_ID);
+            assertThat(at.append(transactional(P, 0, 0, 1))).isEqualTo(new Appended(2, 2, -1, 0, true));
+        }
     }
 
     @Test
