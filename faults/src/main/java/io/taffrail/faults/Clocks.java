@@ -55,12 +55,19 @@ final class Clocks {
                         })
                 .withPreparation(context -> {
                     for (Node each : context.cluster().nodes(kind)) {
-                        if (Files.notExists(file(each))) { enable(each, 0); restart(context, each); }
+                        if (Files.notExists(file(each))) {
+                            enable(each, 0);
+                            restart(context, each);
+                        }
                     }
                 })
                 .withCleanUp(context -> {
                     for (Node each : context.cluster().nodes(kind)) {
-                        if (Files.exists(file(each))) { each.addVariables(Map.of("LD_PRELOAD", "")); restart(context, each); Files.delete(file(each)); }
+                        if (Files.exists(file(each))) {
+                            each.addVariables(Map.of("LD_PRELOAD", ""));
+                            restart(context, each);
+                            Files.delete(file(each));
+                        }
                     }
                 });
     }

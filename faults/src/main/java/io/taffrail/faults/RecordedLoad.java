@@ -267,14 +267,20 @@ final class RecordedLoad implements AutoCloseable {
     }
 
     /**
-     * Waits until the selected readers have received the existing records. The final check reports
-     * readers that never do.
+     * Waits until the selected readers have received the existing records.
      *
      * @return the end offsets of those records
      */
     Map<TopicPartition, Long> awaitReaders(Predicate<Reader> selected) {
         Map<TopicPartition, Long> ends = topic.readLog();
-        awaitClean(DRAIN_WITHIN, found -> checkCaughtUp(topic, selected, found));
+        CheckResult behind =
+                awaitClean(DRAIN_WITHIN, found -> checkCaughtUp(topic, selected, found));
+        if (!behind.isClean()) {
+            throw new IllegalStateException(
+                    "a reader did not catch up in %d s (%s): if the machine is saturated, lower --rate"
+                            .formatted(
+                                    DRAIN_WITHIN.toSeconds(), behind.findings().getFirst().what()));
+        }
         return ends;
     }
 

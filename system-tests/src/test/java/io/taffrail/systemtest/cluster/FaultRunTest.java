@@ -115,7 +115,7 @@ public class FaultRunTest {
     void everyFeatureKeepsItsGuaranteesThroughALongMixOfFaults() {
         run(
                 System.currentTimeMillis(),
-                "--tls on --mix features --runs " + Integer.getInteger("mix.runs", 1));
+                "--tls on --rate 4 --mix features --runs " + Integer.getInteger("mix.runs", 1));
     }
 
     @Test
@@ -167,7 +167,7 @@ public class FaultRunTest {
 
         run(
                 System.currentTimeMillis(),
-                "--mix fill-disks,fill-disks-retention,fill-disks-external --file-system "
+                "--rate 4 --mix fill-disks,fill-disks-retention,fill-disks-external --file-system "
                         + fileSystem);
     }
 
