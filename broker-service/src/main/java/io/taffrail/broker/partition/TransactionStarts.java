@@ -1,5 +1,6 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
@@ -29,6 +30,11 @@ final class TransactionStarts {
     /** Held batches use memory that other producers need. Clients resend them in order. */
     private static final long WAIT_NS_MAX = 5_000_000_000L;
 
+    private static final Rejection ENDED =
+            new Rejection(
+                    ErrorCode.CONCURRENT_TRANSACTIONS,
+                    "a transaction of the producer ended while the batch waited for the coordinator: retry it");
+
     private final Loop loop;
     private final Clock clock;
     private final Consumer<List<PendingAppend>> onConfirmed;
@@ -42,6 +48,11 @@ final class TransactionStarts {
         private Loop.Timer timeout = () -> {};
         private long pauseMs = PAUSE_MS_MIN;
         private boolean isEndedMeanwhile;
+
+        /**
+         * Without a new epoch, the next transaction would confirm the batches of an aborted one.
+         */
+        private boolean mustBeResent;
 
         Start(ProducerTransaction transaction) {
             this.transaction = transaction;
@@ -98,6 +109,7 @@ final class TransactionStarts {
                     byProducer.get(new BatchHeader().wrap(marker, marker.position()).producerId());
             if (ended != null) {
                 ended.isEndedMeanwhile = true;
+                ended.mustBeResent |= append.request().origin() == AppendOrigin.MARKER;
             }
         }
     }
@@ -131,6 +143,8 @@ final class TransactionStarts {
         }
         if (rejection.isPresent() && !isRetriable(rejection.get().reason())) {
             reject(start, rejection.get());
+        } else if (start.mustBeResent) {
+            reject(start, ENDED);
         } else if (rejection.isPresent() || start.isEndedMeanwhile) {
             loop.schedule(start.pauseMs, () -> retryVerify(start));
             start.pauseMs = Math.min(2 * start.pauseMs, PAUSE_MS_MAX);

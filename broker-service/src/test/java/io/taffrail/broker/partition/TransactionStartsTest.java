@@ -114,19 +114,33 @@ class TransactionStartsTest {
     @Test
     void aResponseFromBeforeAMarkerIsIgnored() {
         send("a", 0, 0, FOR_EVER);
-        append(
-                "marker",
-                new AppendRequest(
-                        new TransactionMarker(false, 0).batch(PRODUCER, (short) 0, TestLog.NOW_MS),
-                        AppendOrigin.MARKER),
-                FOR_EVER,
-                null);
+        abort(1, AppendOrigin.NEXT_EPOCH_MARKER);
         respond(null);
         assertThat(heard).containsExactly("marker at 0");
 
         loop.fireTimers();
         respond(ErrorCode.INVALID_TXN_STATE);
         assertThat(heard).endsWith("a INVALID_TXN_STATE to the client");
+    }
+
+    @Test
+    void theNextTransactionOfTheEpochDoesNotConfirmAnAbortedBatch() {
+        send("aborted", 0, 0, FOR_EVER);
+        respond(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        abort(0, AppendOrigin.MARKER);
+        send("next", 0, 0, FOR_EVER);
+        loop.fireTimers();
+        respond(null);
+
+        send("next", 0, 0, FOR_EVER);
+        respond(null);
+
+        assertThat(heard)
+                .containsExactly(
+                        "marker at 0",
+                        "aborted CONCURRENT_TRANSACTIONS to the client",
+                        "next CONCURRENT_TRANSACTIONS to the client",
+                        "next at 1");
     }
 
     @Test
@@ -170,6 +184,11 @@ class TransactionStartsTest {
                 new AppendRequest(batch, AppendOrigin.CLIENT),
                 deadlineNs,
                 new Requested((short) epoch));
+    }
+
+    private void abort(int epoch, AppendOrigin origin) {
+        var marker = new TransactionMarker(false, 0).batch(PRODUCER, (short) epoch, TestLog.NOW_MS);
+        append("marker", new AppendRequest(marker, origin), FOR_EVER, null);
     }
 
     private void sendPlain(String name) {

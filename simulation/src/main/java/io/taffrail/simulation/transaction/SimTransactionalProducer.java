@@ -81,7 +81,7 @@ final class SimTransactionalProducer {
     private final class Open {
         private final Entry entry = ledger.begin(id);
         private final Map<Integer, Integer> firstSequences = Map.copyOf(nextSequences);
- private int missing;
+        private int missing;
         private boolean isOver;
     }
 
@@ -449,7 +449,8 @@ final class SimTransactionalProducer {
         return switch (reason) {
             case PRODUCER_FENCED,
                     INVALID_PRODUCER_EPOCH,
-                    INVALID_PRODUCER_ID_MAPPING, UNKNOWN_PRODUCER_ID,
+                    INVALID_PRODUCER_ID_MAPPING,
+                    UNKNOWN_PRODUCER_ID,
                     INVALID_TXN_STATE,
                     TRANSACTION_ABORTABLE ->
                     true;

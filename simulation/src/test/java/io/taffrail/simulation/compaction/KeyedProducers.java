@@ -6,6 +6,8 @@ import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.RecordHeader;
@@ -179,18 +181,27 @@ final class KeyedProducers {
                             // A producer with a new epoch has received all its responses.
                             && all.getLast().epoch() == epochOf(producer);
             if (isKnown) {
-                checkRetry(all.getLast(), log, leaderEpoch, nowMs);
+                checkRetry(
+                        all.getLast(),
+                        isTransactional(producer) && !transactions.isOpen(producer),
+                        log,
+                        leaderEpoch,
+                        nowMs);
             }
         });
     }
 
-    private static void checkRetry(Sent last, PartitionLog log, int leaderEpoch, long nowMs) {
+    private static void checkRetry(
+            Sent last, boolean isEnded, PartitionLog log, int leaderEpoch, long nowMs) {
         var again = new AppendRequest(ByteBuffer.wrap(last.batch().clone()), AppendOrigin.CLIENT);
         var result = log.append(again, leaderEpoch, nowMs);
         require(
-                result instanceof Appended appended
-                        && appended.isDuplicate()
-                        && appended.lastOffset() == last.lastOffset(),
+                isEnded
+                        ? result instanceof Rejected rejected
+                                && rejected.rejected().reason() == ErrorCode.UNKNOWN_PRODUCER_ID
+                        : result instanceof Appended appended
+                                && appended.isDuplicate()
+                                && appended.lastOffset() == last.lastOffset(),
                 "a retry of the batch up to offset " + last.lastOffset() + " gave " + result);
     }
 }

@@ -134,11 +134,21 @@ final class ClientAppends {
                 return;
             }
         }
+        boolean isEnded =
+                old.isTransactional()
+                        && model.batches().stream()
+                                .anyMatch(each ->
+                                        each.marker() != null
+                                                && each.producerId() == producer
+                                                && each.firstOffset() > old.lastOffset());
         require(
-                result instanceof Appended again
-                        && again.isDuplicate()
-                        && again.firstOffset() == old.firstOffset()
-                        && again.lastOffset() == old.lastOffset(),
+                isEnded
+                        ? result instanceof Rejected rejected
+                                && rejected.rejected().reason() == ErrorCode.UNKNOWN_PRODUCER_ID
+                        : result instanceof Appended again
+                                && again.isDuplicate()
+                                && again.firstOffset() == old.firstOffset()
+                                && again.lastOffset() == old.lastOffset(),
                 "a retry of offsets "
                         + old.firstOffset()
                         + " to "

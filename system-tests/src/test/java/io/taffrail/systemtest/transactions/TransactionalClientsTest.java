@@ -1,12 +1,11 @@
 package io.taffrail.systemtest.transactions;
 
-import io.taffrail.systemtest.Installed;
-import io.taffrail.systemtest.Program;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.systemtest.Installed;
 import io.taffrail.systemtest.Node;
 import io.taffrail.systemtest.NodePackages;
+import io.taffrail.systemtest.Program;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real clients, unmodified, with transactions. */
 @Tag("system")
@@ -87,7 +87,13 @@ class TransactionalClientsTest {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
         }
 
-        Program run = Program.run(Installed.PYTHON, "target/test-classes/clients/python/lost_response.py", servers, topic, values);
+        Program run =
+                Program.run(
+                        Installed.PYTHON,
+                        "target/test-classes/clients/python/lost_response.py",
+                        servers,
+                        topic,
+                        values);
 
         assertThat(run.exitCode()).as("%s", run.output()).isZero();
         assertThat(String.join(" ", committed(servers, topic))).isEqualTo("first " + values);

@@ -84,7 +84,9 @@ final class ProducerCheck {
         }
         boolean isNew =
                 request.origin().isClient() && state.producers.entryOf(header.producerId()) == null;
-        Rejection inherited = isNew ? request.order().takeRejection() : null;
+        // Sequences do not reveal a missing batch if it was the first, or reused an aborted one's.
+        boolean mayOvertake = isNew || header.isTransactional();
+        Rejection inherited = mayOvertake ? request.order().takeRejection() : null;
         if (inherited != null) {
             return new Rejected(inherited);
         }

@@ -94,7 +94,8 @@ public record ProducerEntry(
     boolean isOfEndedTransaction(int sequence) {
         for (int slot = batchCount - 1; slot >= 0; slot--) {
             if (txnFirstOffset < 0 || firstOffsets[slot] < txnFirstOffset) {
-                return ProducerSequence.distance(sequence, lastSequences[slot]) < CONTIGUOUS_RECORDS_MAX;
+                return ProducerSequence.distance(sequence, lastSequences[slot])
+                        < CONTIGUOUS_RECORDS_MAX;
             }
         }
         return false;

@@ -132,8 +132,11 @@ public final class ProducerStates {
             // records. This error makes it abort and get a new epoch; an order error is fatal.
             return wrong(
                     ErrorCode.UNKNOWN_PRODUCER_ID,
-                    "sequence " + firstSequence + " of producer " + entry.producerId()
-                            + " belongs to a transaction that has ended: abort the current transaction, and repeat it in a new epoch");
+                    "sequence "
+                            + firstSequence
+                            + " of producer "
+                            + entry.producerId()
+                            + " belongs to a transaction that has ended: abort the current transaction, and repeat it in a new epoch or with a new producer");
         }
         int slot = entry.slotOf(firstSequence, batch.lastSequence());
         if (slot >= 0) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.read.TimestampOffset;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
@@ -97,8 +98,8 @@ class IndexRebuildTest {
                     .extracting(TimestampOffset::offset)
                     .isEqualTo(4L * i + 1);
         }
-        var retry = (Appended) at.appendConfirmed(transactional(1, 0, 2 * ROUNDS - 2, 2));
-        assertThat(retry.isDuplicate()).isTrue();
+        var retry = (Rejected) at.appendConfirmed(transactional(1, 0, 2 * ROUNDS - 2, 2));
+        assertThat(retry.rejected().message()).contains("belongs to a transaction that has ended");
         at.log.close();
         assertThat(abortedIndexes()).isEqualTo(before);
     }

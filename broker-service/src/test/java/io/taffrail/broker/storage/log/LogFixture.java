@@ -42,7 +42,7 @@ public final class LogFixture {
     long logStartOffset;
     Compacted compacted = Compacted.NEVER;
     public PartitionLog log;
-    private final RejectedBatches rejectedBatches = new RejectedBatches(Clock.system());
+    final RejectedBatches rejectedBatches = new RejectedBatches(Clock.system());
 
     public LogFixture(Path directory) {
         this.directory = directory;

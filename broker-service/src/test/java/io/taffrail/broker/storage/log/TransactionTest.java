@@ -14,6 +14,7 @@ import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -107,11 +108,28 @@ class TransactionTest {
         at.open(true);
 
         for (int records = 1; records <= 3; records++) {
-            assertThat(reasonOf(at.append(transactional(P, 0, 0, records)))).isEqualTo(ErrorCode.UNKNOWN_PRODUCER_ID);
+            assertThat(reasonOf(at.append(transactional(P, 0, 0, records))))
+                    .isEqualTo(ErrorCode.UNKNOWN_PRODUCER_ID);
         }
-        assertThat(reasonOf(at.append(transactional(P, 0, 3, 1)))).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertThat(reasonOf(at.append(transactional(P, 0, 3, 1))))
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(isUnconfirmed(at.append(transactional(P, 0, 2, 1)))).isTrue();
-        assertThat(at.appendConfirmed(transactional(P, 1, 0, 1))).isEqualTo(new Appended(3, 3, -1, 0, false));
+        assertThat(at.appendConfirmed(transactional(P, 1, 0, 1)))
+                .isEqualTo(new Appended(3, 3, -1, 0, false));
+    }
+
+    @Test
+    void aBatchDoesNotOvertakeARejectedOneThatReusesASequence() {
+        at.appendConfirmed(transactional(P, 0, 0, 1));
+        at.mark(P, 0, ABORT);
+
+        at.rejectedBatches
+                .of(at, "orders", 0, transactional(P, 0, 0, 1))
+                .onRejected(new Rejection(ErrorCode.NOT_ENOUGH_REPLICAS, ""));
+
+        assertThat(at.produce(transactional(P, 0, 1, 1), transactional(P, 0, 0, 1)))
+                .map(TransactionTest::reasonOf)
+                .containsExactly(ErrorCode.NOT_ENOUGH_REPLICAS, ErrorCode.UNKNOWN_PRODUCER_ID);
     }
 
     @Test
@@ -122,8 +140,10 @@ class TransactionTest {
         for (int sequence = 0; sequence < 4; sequence++) {
             at.appendConfirmed(transactional(P, 0, sequence, 1));
 
-            assertThat(reasonOf(at.append(transactional(P, 0, Integer.MAX_VALUE, 1)))).isEqualTo(ErrorCode.UNKNOWN_PRODUCER_ID);
-            assertThat(at.append(transactional(P, 0, 0, 1))).isEqualTo(new Appended(2, 2, -1, 0, true));
+            assertThat(reasonOf(at.append(transactional(P, 0, Integer.MAX_VALUE, 1))))
+                    .isEqualTo(ErrorCode.UNKNOWN_PRODUCER_ID);
+            assertThat(at.append(transactional(P, 0, 0, 1)))
+                    .isEqualTo(new Appended(2, 2, -1, 0, true));
         }
     }
 
