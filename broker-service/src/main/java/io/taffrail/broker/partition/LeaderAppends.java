@@ -11,6 +11,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.protocol.records.BatchHeader;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -224,11 +225,16 @@ final class LeaderAppends {
         List<PendingAppend> batch = schemaWaits.isEmpty() ? begun : schemaWaits.filterReady(begun);
         List<PendingAppend> admitted = admit(state, batch);
         List<AppendRequest> requests = new ArrayList<>(admitted.size());
-        // Read the sizes first, because the write consumes the buffers.
+        // Read these first, because the write consumes the buffers.
         int[] sizes = new int[admitted.size()];
+        long[] endedProducers = new long[admitted.size()];
         for (int i = 0; i < sizes.length; i++) {
             requests.add(admitted.get(i).request());
             sizes[i] = admitted.get(i).sizeInBytes();
+            if (requests.get(i).origin().isMarker()) {
+                var marker = requests.get(i).batches();
+                endedProducers[i] = new BatchHeader().wrap(marker, marker.position()).producerId();
+            }
         }
         long beganNs = clock.nanoTime();
         AppendResult[] results = log.appendAll(requests, state.leaderEpoch(), clock.nowMs());
@@ -248,6 +254,10 @@ final class LeaderAppends {
             if (hasUnknownSchema(append, results[i])) {
                 schemaWaits.hold(append);
                 continue;
+            }
+            if (append.request().origin().isMarker()) {
+                transactionStarts.onMarker(endedProducers[i], append.request().origin());
+                schemaWaits.onMarker(endedProducers[i], append.request().origin());
             }
             append.release().run();
             switch (results[i]) {

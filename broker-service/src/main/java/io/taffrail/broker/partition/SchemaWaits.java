@@ -1,5 +1,6 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
@@ -80,6 +81,19 @@ final class SchemaWaits {
         byOrderingKey.put(orderingKey, waiting);
         registry.get()
                 .thenAccept(isRead -> loop.execute(() -> onCaughtUp(orderingKey, waiting, isRead)));
+    }
+
+    /** Without a new epoch, the next transaction would include the batches of an aborted one. */
+    void onMarker(long producerId, AppendOrigin origin) {
+        List<PendingAppend> overtaken =
+                origin == AppendOrigin.MARKER ? byOrderingKey.remove(producerId) : null;
+        if (overtaken != null) {
+            onRejected.accept(
+                    overtaken,
+                    new Rejection(
+                            ErrorCode.LEADER_NOT_AVAILABLE,
+                            "a transaction of the producer ended while the batch waited for its schemas: retry it"));
+        }
     }
 
     private void onCaughtUp(Object orderingKey, List<PendingAppend> waiting, boolean isRead) {

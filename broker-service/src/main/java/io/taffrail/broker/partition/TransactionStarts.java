@@ -5,7 +5,6 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
-import io.taffrail.protocol.records.BatchHeader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -92,7 +91,6 @@ final class TransactionStarts {
             ProducerTransaction transaction = append.transaction();
             Start start = transaction == null ? null : byProducer.get(transaction.producerId());
             if (start == null) {
-                noteEnd(append);
                 passing.add(append);
             } else {
                 start.appends.add(append);
@@ -102,15 +100,11 @@ final class TransactionStarts {
     }
 
     /** A confirmation from before a marker may refer to the transaction that the marker ended. */
-    private void noteEnd(PendingAppend append) {
-        if (append.request().origin().isMarker()) {
-            var marker = append.request().batches();
-            Start ended =
-                    byProducer.get(new BatchHeader().wrap(marker, marker.position()).producerId());
-            if (ended != null) {
-                ended.isEndedMeanwhile = true;
-                ended.mustBeResent |= append.request().origin() == AppendOrigin.MARKER;
-            }
+    void onMarker(long producerId, AppendOrigin origin) {
+        Start ended = byProducer.get(producerId);
+        if (ended != null) {
+            ended.isEndedMeanwhile = true;
+            ended.mustBeResent |= origin == AppendOrigin.MARKER;
         }
     }
 
@@ -141,10 +135,10 @@ final class TransactionStarts {
         if (byProducer.get(start.transaction.producerId()) != start) {
             return;
         }
-        if (rejection.isPresent() && !isRetriable(rejection.get().reason())) {
-            reject(start, rejection.get());
-        } else if (start.mustBeResent) {
+        if (start.mustBeResent) {
             reject(start, ENDED);
+        } else if (rejection.isPresent() && !isRetriable(rejection.get().reason())) {
+            reject(start, rejection.get());
         } else if (rejection.isPresent() || start.isEndedMeanwhile) {
             loop.schedule(start.pauseMs, () -> retryVerify(start));
             start.pauseMs = Math.min(2 * start.pauseMs, PAUSE_MS_MAX);

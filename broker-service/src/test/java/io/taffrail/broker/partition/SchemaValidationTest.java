@@ -16,6 +16,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.RecordHeader;
+import io.taffrail.protocol.records.TransactionMarker;
 import io.taffrail.schema.RegistryEntry.SchemaRemoved;
 import io.taffrail.schema.SchemaContent;
 import io.taffrail.schema.SchemaIdPrefix;
@@ -284,6 +285,32 @@ class SchemaValidationTest {
                 value,
                 List.of(new RecordHeader("__value_schema_id", header)));
         append(name, batch, null);
+    }
+
+    @Test
+    void aBatchDoesNotWaitForItsSchemaUntilTheNextTransaction() {
+        var transaction =
+                new OpenTransaction(
+                        5, (short) 0, CompletableFuture.completedFuture(Optional.empty()));
+        news = new CompletableFuture<>();
+        produceIn(transaction, "aborted", 0, value(NEW));
+
+        var marker =
+                new AppendRequest(
+                        new TransactionMarker(false, 0).batch(5, (short) 0, TestLog.NOW_MS),
+                        AppendOrigin.MARKER);
+        broker.partition()
+                .append(
+                        new PendingAppend(
+                                marker,
+                                Acks.ALL,
+                                Long.MAX_VALUE,
+                                () -> {},
+                                result -> hear("marker", result)));
+        registry.register("orders-value", NEW);
+        news.complete(true);
+
+        assertThat(heard).containsExactly("aborted LEADER_NOT_AVAILABLE", "marker at 0");
     }
 
     @Test

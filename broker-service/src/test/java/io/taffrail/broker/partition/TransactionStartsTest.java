@@ -144,6 +144,18 @@ class TransactionStartsTest {
     }
 
     @Test
+    void aBatchMustBeResentIfAMarkerFollowsItInTheSameWrite() {
+        loop.beBusy();
+        send("aborted", 0, 0, FOR_EVER);
+        abort(0, AppendOrigin.MARKER);
+        loop.rest();
+        respond(null);
+
+        assertThat(heard)
+                .containsExactly("marker at 0", "aborted CONCURRENT_TRANSACTIONS to the client");
+    }
+
+    @Test
     void noProducerWaitsLongerThanItsTimeout() {
         send("a", 0, 0, System.nanoTime() - 1);
         loop.fireTimers();
