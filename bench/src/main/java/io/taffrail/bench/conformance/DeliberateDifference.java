@@ -23,7 +23,7 @@ enum DeliberateDifference {
             "INVALID_TXN_STATE|TRANSACTION_ABORTABLE"),
     DUPLICATE_AFTER_END(
             "Produce .* retry",
-            "NONE|UNKNOWN_PRODUCER_ID",
+            "UNKNOWN_PRODUCER_ID",
             "INVALID_TXN_STATE|TRANSACTION_ABORTABLE|INVALID_PRODUCER_EPOCH"),
     /**
      * Applies only where Kafka returns the error and Taffrail an offset. The other partition must
