@@ -1,5 +1,7 @@
 package io.taffrail.broker.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -48,13 +50,18 @@ final class TransactionStarts {
         private long pauseMs = PAUSE_MS_MIN;
         private boolean isEndedMeanwhile;
 
-        /**
-         * Without a new epoch, the next transaction would confirm the batches of an aborted one.
-         */
-        private boolean mustBeResent;
+        /** How many appends waited at the first marker that kept the epoch; 0 if there was none. */
+        private int beforeMarker;
 
         Start(ProducerTransaction transaction) {
             this.transaction = transaction;
+        }
+
+        /**
+         * Without a new epoch, the next transaction would confirm the batches of an aborted one.
+         */
+        boolean canBeConfirmed() {
+            return beforeMarker == 0;
         }
     }
 
@@ -104,7 +111,9 @@ final class TransactionStarts {
         Start ended = byProducer.get(producerId);
         if (ended != null) {
             ended.isEndedMeanwhile = true;
-            ended.mustBeResent |= origin == AppendOrigin.MARKER;
+            if (origin == AppendOrigin.MARKER && ended.canBeConfirmed()) {
+                ended.beforeMarker = ended.appends.size();
+            }
         }
     }
 
@@ -135,10 +144,10 @@ final class TransactionStarts {
         if (byProducer.get(start.transaction.producerId()) != start) {
             return;
         }
-        if (start.mustBeResent) {
-            reject(start, ENDED);
-        } else if (rejection.isPresent() && !isRetriable(rejection.get().reason())) {
+        if (rejection.isPresent() && !isRetriable(rejection.get().reason())) {
             reject(start, rejection.get());
+        } else if (!start.canBeConfirmed()) {
+            reject(start, ENDED);
         } else if (rejection.isPresent() || start.isEndedMeanwhile) {
             loop.schedule(start.pauseMs, () -> retryVerify(start));
             start.pauseMs = Math.min(2 * start.pauseMs, PAUSE_MS_MAX);
@@ -180,21 +189,29 @@ final class TransactionStarts {
         }
     }
 
-    /** A newer producer epoch may be queued behind an older one, and is verified separately. */
+    /** The rejection does not apply to another epoch, or to the batches after a marker. */
     private void reject(Start start, Rejection rejection) {
-        List<PendingAppend> ofOthers = new ArrayList<>();
+        List<PendingAppend> appends = remove(start);
+        int affected = start.canBeConfirmed() ? appends.size() : start.beforeMarker;
+        List<PendingAppend> others = new ArrayList<>();
         List<PendingAppend> rejected = new ArrayList<>();
-        for (PendingAppend append : remove(start)) {
-            ProducerTransaction transaction = append.transaction();
+        for (int i = 0; i < appends.size(); i++) {
+            PendingAppend append = appends.get(i);
             boolean isSame =
-                    transaction != null
-                            && transaction.producerEpoch() == start.transaction.producerEpoch();
-            (isSame ? rejected : ofOthers).add(append);
+                    transactionOf(append).producerEpoch() == start.transaction.producerEpoch();
+            (isSame && i < affected ? rejected : others).add(append);
         }
         onRejected.accept(rejected, start.transaction.toClient(rejection));
-        if (!ofOthers.isEmpty()) {
-            onConfirmed.accept(ofOthers);
+        if (!start.canBeConfirmed()) {
+            others.forEach(
+                    each -> onRejected.accept(List.of(each), transactionOf(each).toClient(ENDED)));
+        } else if (!others.isEmpty()) {
+            onConfirmed.accept(others);
         }
+    }
+
+    private static ProducerTransaction transactionOf(PendingAppend held) {
+        return requireNonNull(held.transaction());
     }
 
     private List<PendingAppend> remove(Start start) {

@@ -156,6 +156,37 @@ class TransactionStartsTest {
     }
 
     @Test
+    void aFinalRejectionAppliesOnlyToTheBatchesBeforeAMarker() {
+        send("aborted", 0, 0, FOR_EVER);
+        abort(0, AppendOrigin.MARKER);
+        send("next", 0, 0, FOR_EVER);
+        respond(ErrorCode.INVALID_TXN_STATE);
+
+        assertThat(heard)
+                .containsExactly(
+                        "marker at 0",
+                        "aborted INVALID_TXN_STATE to the client",
+                        "next CONCURRENT_TRANSACTIONS to the client");
+    }
+
+    @Test
+    void anAbortedBatchThatWaitsBehindAnOlderEpochIsNotConfirmed() {
+        send("old", 0, 0, FOR_EVER);
+        send("aborted", 1, 0, FOR_EVER);
+        abort(1, AppendOrigin.MARKER);
+        send("next", 1, 0, FOR_EVER);
+        respond(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        send("next", 1, 0, FOR_EVER);
+        respond(null);
+
+        assertThat(heard)
+                .endsWith(
+                        "aborted CONCURRENT_TRANSACTIONS to the client",
+                        "next CONCURRENT_TRANSACTIONS to the client",
+                        "next at 1");
+    }
+
+    @Test
     void noProducerWaitsLongerThanItsTimeout() {
         send("a", 0, 0, System.nanoTime() - 1);
         loop.fireTimers();
