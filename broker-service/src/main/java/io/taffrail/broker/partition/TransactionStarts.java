@@ -1,17 +1,16 @@
 package io.taffrail.broker.partition;
 
-import static java.util.Objects.requireNonNull;
-
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -40,7 +39,15 @@ final class TransactionStarts {
     private final Clock clock;
     private final Consumer<List<PendingAppend>> onConfirmed;
     private final BiConsumer<List<PendingAppend>, Rejection> onRejected;
-    private final Map<Long, Start> byProducer = new HashMap<>();
+    private final NavigableMap<Producer, Start> byProducer =
+            new TreeMap<>(Comparator.comparingLong(Producer::id).thenComparingInt(Producer::epoch));
+
+    /** Each epoch is verified separately. The log fences the older one. */
+    private record Producer(long id, short epoch) {
+        static Producer of(ProducerTransaction transaction) {
+            return new Producer(transaction.producerId(), transaction.producerEpoch());
+        }
+    }
 
     /** One producer's held appends, starting with the first batch of the transaction. */
     private static final class Start {
@@ -50,7 +57,7 @@ final class TransactionStarts {
         private long pauseMs = PAUSE_MS_MIN;
         private boolean isEndedMeanwhile;
 
-        /** How many appends waited at the first marker that kept the epoch; 0 if there was none. */
+        /** How many appends waited at the first marker of transaction version 1, or 0. */
         private int beforeMarker;
 
         Start(ProducerTransaction transaction) {
@@ -85,7 +92,7 @@ final class TransactionStarts {
     }
 
     boolean holds(ProducerTransaction transaction) {
-        return byProducer.containsKey(transaction.producerId());
+        return byProducer.containsKey(Producer.of(transaction));
     }
 
     /**
@@ -96,7 +103,7 @@ final class TransactionStarts {
         List<PendingAppend> passing = new ArrayList<>(appends.size());
         for (PendingAppend append : appends) {
             ProducerTransaction transaction = append.transaction();
-            Start start = transaction == null ? null : byProducer.get(transaction.producerId());
+            Start start = transaction == null ? null : byProducer.get(Producer.of(transaction));
             if (start == null) {
                 passing.add(append);
             } else {
@@ -108,8 +115,9 @@ final class TransactionStarts {
 
     /** A confirmation from before a marker may refer to the transaction that the marker ended. */
     void onMarker(long producerId, AppendOrigin origin) {
-        Start ended = byProducer.get(producerId);
-        if (ended != null) {
+        var oldest = new Producer(producerId, Short.MIN_VALUE);
+        var newest = new Producer(producerId, Short.MAX_VALUE);
+        for (Start ended : byProducer.subMap(oldest, true, newest, true).values()) {
             ended.isEndedMeanwhile = true;
             if (origin == AppendOrigin.MARKER && ended.canBeConfirmed()) {
                 ended.beforeMarker = ended.appends.size();
@@ -119,14 +127,14 @@ final class TransactionStarts {
 
     /** Holds an append that the log does not accept until it is confirmed. */
     void hold(PendingAppend append, ProducerTransaction transaction) {
-        Start known = byProducer.get(transaction.producerId());
+        Start known = byProducer.get(Producer.of(transaction));
         if (known != null) {
             known.appends.add(append);
             return;
         }
         var start = new Start(transaction);
         start.appends.add(append);
-        byProducer.put(transaction.producerId(), start);
+        byProducer.put(Producer.of(transaction), start);
         long nowNs = clock.nanoTime();
         long waitNs = Math.clamp(append.deadlineNs() - nowNs, 0, WAIT_NS_MAX);
         start.timeout = loop.schedule(1 + waitNs / 1_000_000, () -> expire(start, nowNs + waitNs));
@@ -141,7 +149,7 @@ final class TransactionStarts {
     }
 
     private void onResponse(Start start, Optional<Rejection> rejection) {
-        if (byProducer.get(start.transaction.producerId()) != start) {
+        if (byProducer.get(Producer.of(start.transaction)) != start) {
             return;
         }
         if (rejection.isPresent() && !isRetriable(rejection.get().reason())) {
@@ -159,7 +167,7 @@ final class TransactionStarts {
     }
 
     private void retryVerify(Start start) {
-        if (byProducer.get(start.transaction.producerId()) == start) {
+        if (byProducer.get(Producer.of(start.transaction)) == start) {
             verify(start);
         }
     }
@@ -178,7 +186,7 @@ final class TransactionStarts {
 
     private void expire(Start start, long deadlineNs) {
         boolean isOver = deadlineNs - clock.nanoTime() <= 0;
-        if (isOver && byProducer.get(start.transaction.producerId()) == start) {
+        if (isOver && byProducer.get(Producer.of(start.transaction)) == start) {
             reject(
                     start,
                     new Rejection(
@@ -189,33 +197,19 @@ final class TransactionStarts {
         }
     }
 
-    /** The rejection does not apply to another epoch, or to the batches after a marker. */
+    /** The batches after a marker may belong to the next transaction, so they can be retried. */
     private void reject(Start start, Rejection rejection) {
         List<PendingAppend> appends = remove(start);
         int affected = start.canBeConfirmed() ? appends.size() : start.beforeMarker;
-        List<PendingAppend> others = new ArrayList<>();
-        List<PendingAppend> rejected = new ArrayList<>();
-        for (int i = 0; i < appends.size(); i++) {
-            PendingAppend append = appends.get(i);
-            boolean isSame =
-                    transactionOf(append).producerEpoch() == start.transaction.producerEpoch();
-            (isSame && i < affected ? rejected : others).add(append);
+        onRejected.accept(appends.subList(0, affected), start.transaction.toClient(rejection));
+        if (affected < appends.size()) {
+            onRejected.accept(
+                    appends.subList(affected, appends.size()), start.transaction.toClient(ENDED));
         }
-        onRejected.accept(rejected, start.transaction.toClient(rejection));
-        if (!start.canBeConfirmed()) {
-            others.forEach(
-                    each -> onRejected.accept(List.of(each), transactionOf(each).toClient(ENDED)));
-        } else if (!others.isEmpty()) {
-            onConfirmed.accept(others);
-        }
-    }
-
-    private static ProducerTransaction transactionOf(PendingAppend held) {
-        return requireNonNull(held.transaction());
     }
 
     private List<PendingAppend> remove(Start start) {
-        byProducer.remove(start.transaction.producerId());
+        byProducer.remove(Producer.of(start.transaction));
         start.timeout.cancel();
         return start.appends;
     }

@@ -104,11 +104,32 @@ class TransactionStartsTest {
     void aNewerProducerEpochIsVerifiedSeparately() {
         send("old", 0, 0, FOR_EVER);
         send("new", 1, 0, FOR_EVER);
-        respond(ErrorCode.INVALID_PRODUCER_EPOCH);
+        questions
+                .getFirst()
+                .complete(Optional.of(new Rejection(ErrorCode.INVALID_PRODUCER_EPOCH, "")));
         assertThat(heard).containsExactly("old INVALID_PRODUCER_EPOCH to the client");
-
         respond(null);
         assertThat(heard).contains("new at 0");
+    }
+
+    @Test
+    void anOlderEpochThatIsConfirmedLateIsFenced() {
+        send("old", 0, 0, FOR_EVER);
+        send("new", 1, 0, FOR_EVER);
+        respond(null);
+        questions.getFirst().complete(Optional.empty());
+
+        assertThat(heard).containsExactly("new at 0", "old INVALID_PRODUCER_EPOCH");
+    }
+
+    @Test
+    void anAbortDoesNotAffectTheNextProducer() {
+        send("aborted", 0, 0, FOR_EVER);
+        abort(0, AppendOrigin.MARKER);
+        send("new", 1, 0, FOR_EVER);
+        respond(null);
+
+        assertThat(heard).containsExactly("marker at 0", "new at 1");
     }
 
     @Test
@@ -170,7 +191,7 @@ class TransactionStartsTest {
     }
 
     @Test
-    void anAbortedBatchThatWaitsBehindAnOlderEpochIsNotConfirmed() {
+    void anAbortedBatchThatWaitsBesideAnOlderEpochIsNotConfirmed() {
         send("old", 0, 0, FOR_EVER);
         send("aborted", 1, 0, FOR_EVER);
         abort(1, AppendOrigin.MARKER);
