@@ -38,6 +38,7 @@ class TransactionStartsTest {
     private final HandLoop loop = new HandLoop();
     private final List<String> heard = new ArrayList<>();
     private final List<CompletableFuture<Optional<Rejection>>> questions = new ArrayList<>();
+    private AppendOrigin clientOrigin = AppendOrigin.CLIENT;
     private Partition partition;
 
     @BeforeEach
@@ -120,6 +121,17 @@ class TransactionStartsTest {
         questions.getFirst().complete(Optional.empty());
 
         assertThat(heard).containsExactly("new at 0", "old INVALID_PRODUCER_EPOCH");
+    }
+
+    @Test
+    void aMissingFirstBatchIsNoticedBehindAnOlderEpoch() {
+        clientOrigin = AppendOrigin.NEXT_EPOCH_CLIENT;
+        loop.beBusy();
+        send("old", 0, 0, FOR_EVER);
+        send("second", 1, 5, FOR_EVER);
+        loop.rest();
+
+        assertThat(heard).containsExactly("second OUT_OF_ORDER_SEQUENCE_NUMBER");
     }
 
     @Test
@@ -245,7 +257,7 @@ class TransactionStartsTest {
         ByteBuffer batch = writer.build();
         append(
                 name,
-                new AppendRequest(batch, AppendOrigin.CLIENT),
+                new AppendRequest(batch, clientOrigin),
                 deadlineNs,
                 new Requested((short) epoch));
     }

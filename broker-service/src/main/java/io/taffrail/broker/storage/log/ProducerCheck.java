@@ -49,7 +49,9 @@ final class ProducerCheck {
      * Producers with an unconfirmed batch in the current write; their later batches must wait
      * behind it.
      */
-    private final Set<Long> unconfirmedProducers = new HashSet<>();
+    private final Set<Producer> unconfirmedProducers = new HashSet<>();
+
+    private record Producer(long id, short epoch) {}
 
     ProducerCheck(LogState state) {
         this.state = state;
@@ -78,7 +80,7 @@ final class ProducerCheck {
         boolean isBehindUnconfirmed =
                 !unconfirmedProducers.isEmpty()
                         && header.isTransactional()
-                        && unconfirmedProducers.contains(header.producerId());
+                        && unconfirmedProducers.contains(producer());
         if (isBehindUnconfirmed) {
             return unconfirmed();
         }
@@ -153,8 +155,12 @@ final class ProducerCheck {
                 : unconfirmed();
     }
 
+    private Producer producer() {
+        return new Producer(header.producerId(), header.producerEpoch());
+    }
+
     private AppendResult unconfirmed() {
-        unconfirmedProducers.add(header.producerId());
+        unconfirmedProducers.add(producer());
         if (header.isLogAppendTime()) {
             header.unstampLogAppendTime();
         }
