@@ -345,7 +345,7 @@ class AlertConditionsTest {
                     "MirrorProblem",
                     "MirrorIncomplete");
         }
-        cluster.admin().deleteTopics(List.of("unreported", "slow")).all().get();
+        cluster.admin().deleteTopics(List.of("unreported", "slow", MirrorStatus.TOPIC)).all().get();
     }
 
     @Test
