@@ -11,9 +11,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,7 +25,12 @@ import tools.jackson.databind.JsonNode;
 final class Census {
 
     private static final int TIMEOUT_MS = 30_000;
+    private static final String TCP_LISTEN = "0A";
     private static final long JOURNAL_BYTES_MAX = 4 * (64 << 20);
+
+    /** Each of eight files is opened again at its first direct write. One has the last frame. */
+    private static final long JOURNAL_DESCRIPTORS_MAX = 2 * 8 + 1;
+
     private static final Pattern CLASS = Pattern.compile("(?m)^ *\\d+: +(\\d+) +(\\d+) +(\\S+)");
 
     private final Node node;
@@ -63,7 +70,7 @@ final class Census {
 
     private void readProcess(Path process) throws IOException {
         put(Kind.COUNT, "threads", countEntries(process.resolve("task")));
-        countDescriptors(process.resolve("fd"));
+        countDescriptors(process.resolve("fd"), acceptedSockets(process));
         for (String line : Files.readAllLines(process.resolve("status"))) {
             if (line.startsWith("VmRSS:")) {
                 memoryBytes.put("resident", Long.parseLong(line.replaceAll("\\D", "")) << 10);
@@ -71,12 +78,45 @@ final class Census {
         }
     }
 
-    private void countDescriptors(Path directory) throws IOException {
+    /** The sockets on a listening port, named as in the links of descriptors. */
+    private static Set<String> acceptedSockets(Path process) throws IOException {
+        Set<String> listeningPorts = new HashSet<>();
+        Map<String, String> portsBySocket = new HashMap<>();
+        for (Path table : List.of(process.resolve("net/tcp"), process.resolve("net/tcp6"))) {
+            for (String line :
+                    Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
+                // The columns of proc_net(5): 1 is the local address, 3 the state, 9 the inode.
+                String[] columns = line.strip().split(" +", -1);
+                String port = columns[1].substring(columns[1].indexOf(':') + 1);
+                portsBySocket.put("socket:[" + columns[9] + "]", port);
+                if (columns[3].equals(TCP_LISTEN)) {
+                    listeningPorts.add(port);
+                }
+            }
+        }
+        portsBySocket.values().retainAll(listeningPorts);
+        return portsBySocket.keySet();
+    }
+
+    /** A node with all roles has both ends of the gateways' pools, so each end is a measure. */
+    private void countDescriptors(Path directory, Set<String> accepted) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path each : entries.toList()) {
                 try {
-                    if (Files.readSymbolicLink(each).toString().startsWith("socket:")) {
-                        put(Kind.SOCKETS, "sockets", 1);
+                    String target = Files.readSymbolicLink(each).toString();
+                    if (target.startsWith("socket:")) {
+                        put(
+                                Kind.SOCKETS,
+                                accepted.contains(target) ? "accepted sockets" : "opened sockets",
+                                1);
+                    } else if (target.contains("/journal/")) {
+                        put(
+                                new Measure(
+                                        node.name(),
+                                        Kind.LIMITED_FILES,
+                                        "journal descriptors",
+                                        JOURNAL_DESCRIPTORS_MAX),
+                                1);
                     } else {
                         put(Kind.COUNT, "other descriptors", 1);
                     }
@@ -138,7 +178,7 @@ final class Census {
 
     private void countFiles(String keptTopics) throws IOException {
         var journal =
-                new Measure(node.name(), Kind.LIMITED_BYTES, "journal bytes", JOURNAL_BYTES_MAX);
+                new Measure(node.name(), Kind.LIMITED_FILES, "journal bytes", JOURNAL_BYTES_MAX);
         var others = new Measure(node.name(), Kind.BYTES, "file bytes");
         Files.walkFileTree(
                 node.data(),

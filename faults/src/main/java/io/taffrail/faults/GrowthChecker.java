@@ -39,8 +39,9 @@ final class GrowthChecker {
     private static final int OBJECTS_PER_SOCKET = 8;
 
     /**
-     * How many sockets a node may add in a whole run. A gateway chooses among a fixed number of
-     * connections to each broker by the hash of a name, and opens each on first use.
+     * How many sockets a node may add in a whole run, in each direction. A gateway chooses among a
+     * fixed number of connections to each broker by the hash of a name, and opens each on first
+     * use.
      */
     private static final int POOLED_SOCKETS_MAX = 72;
 
@@ -61,7 +62,7 @@ final class GrowthChecker {
         /** The entries of a cache with a known limit. They are reported above that limit. */
         LIMITED_OBJECTS(0, 0),
         /** Files with a known limit. They are reported above that limit. */
-        LIMITED_BYTES(0, 0);
+        LIMITED_FILES(0, 0);
 
         private final long tolerated;
         private final double toleratedShare;
@@ -119,7 +120,7 @@ final class GrowthChecker {
             } else if (each.kind() == Kind.SOCKETS) {
                 List<Long> sockets = values(each, weeks);
                 long added = sockets.getLast() - Collections.min(sockets.subList(1, weeks.size()));
-                socketGrowth.put(each.node(), (double) added / steps);
+                socketGrowth.merge(each.node(), (double) added / steps, Double::sum);
             }
         }
         Set<Measure> growing = new HashSet<>();
@@ -136,7 +137,7 @@ final class GrowthChecker {
                                 case SOCKETS -> (double) POOLED_SOCKETS_MAX / steps;
                                 case CONNECTION_OBJECTS -> ofSockets;
                                 case SHARED_OBJECTS -> ofCaches + ofSockets;
-                                case LIMITED_OBJECTS, LIMITED_BYTES -> measure.limit();
+                                case LIMITED_OBJECTS, LIMITED_FILES -> measure.limit();
                             };
                     if (!isConstant(measure, weeks)
                             && weeklyGrowth(measure, weeks)

@@ -28,6 +28,13 @@ final class HeapClasses {
                     new Cache(21_000, "io.taffrail.gateway.lag.FirstUnread$"),
                     // DownloadedTimes keeps 4,000 blocks.
                     new Cache(4_000, "io.taffrail.gateway.lag.DownloadedTimes$"),
+                    // LeaderTurns keeps 10,000 addresses, beside those of the workers.
+                    new Cache(
+                            11_000,
+                            "io.taffrail.gateway.clusterclient.kafka.LeaderTurns$",
+                            "io.taffrail.gateway.clusterclient.kafka.QueueAddress"),
+                    // ShareSessions watches the 8 queue connections of each gateway, and consumers.
+                    new Cache(32, "io.taffrail.broker.queue.api.ShareSessions$$Lambda"),
                     // IndexFile keeps 512 pages, beside those that it is reading.
                     new Cache(520, "io.taffrail.broker.storage.segment.IndexFile$Page"),
                     // SharedFetch keeps 512 chunks of each partition that has a subscriber.
