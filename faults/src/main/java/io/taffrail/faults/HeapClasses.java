@@ -63,6 +63,10 @@ final class HeapClasses {
                             "io.taffrail.controller.quorum.RatisStateMachine$ReplyMessage",
                             "org.apache.ratis.protocol.",
                             "org.apache.ratis.server.impl.RetryCacheImpl$"),
+                    // An HTTP/2 connection between controllers keeps 128 headers in each direction.
+                    new Cache(
+                            16 * 128,
+                            "org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Hpack"),
                     // Netty's pools grow with the threads. Two cores need 700 objects.
                     new Cache(
                             10_000,
