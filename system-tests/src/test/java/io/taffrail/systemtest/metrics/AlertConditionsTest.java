@@ -328,7 +328,7 @@ class AlertConditionsTest {
     void mirrorsThatStopLagOrFindAGap() throws Exception {
         try (var mirror =
                 new ScriptedMirror(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
-            mirror.createStatusTopic();
+            create(MirrorStatus.TOPIC, 1, Map.of());
             mirror.create("unreported", 1, Map.of());
             mirror.create("slow", 1, Map.of());
             var gap =
@@ -345,7 +345,7 @@ class AlertConditionsTest {
                     "MirrorProblem",
                     "MirrorIncomplete");
         }
-        cluster.admin().deleteTopics(List.of("unreported", "slow", MirrorStatus.TOPIC)).all().get();
+        cluster.admin().deleteTopics(List.of("unreported", "slow")).all().get();
     }
 
     @Test
