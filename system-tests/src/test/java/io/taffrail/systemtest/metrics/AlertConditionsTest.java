@@ -482,7 +482,8 @@ class AlertConditionsTest {
                 "UncleanElection",
                 "IsrFlaps",
                 "Unavailable");
-        overviewSays("Broker 1 is down", "single-0 is offline");
+        // The canary is offline too if the full disk has taken its follower out of sync.
+        overviewSays("Broker 1 is down", "single-0 is offline|are offline.*single");
     }
 
     @Test
@@ -605,7 +606,13 @@ class AlertConditionsTest {
     private static List<String> problems() {
         String overview =
                 Program.shell("curl -s " + cluster.httpUrl(1) + "/ui/v1/overview").output();
-        return JsonMapper.shared().readTree(overview).required("health").findValuesAsString("what");
+        return JsonMapper.shared()
+                .readTree(overview)
+                .required("health")
+                .findParents("what")
+                .stream()
+                .map(each -> each.path("what").asString() + ". " + each.path("effect").asString(""))
+                .toList();
     }
 
     private static void awaitActive(String... alerts) {
