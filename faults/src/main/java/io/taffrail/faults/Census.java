@@ -11,11 +11,9 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,7 +23,6 @@ import tools.jackson.databind.JsonNode;
 final class Census {
 
     private static final int TIMEOUT_MS = 30_000;
-    private static final String TCP_LISTEN = "0A";
     private static final long JOURNAL_BYTES_MAX = 4 * (64 << 20);
 
     /** Each of eight files is opened again at its first direct write. One has the last frame. */
@@ -70,7 +67,7 @@ final class Census {
 
     private void readProcess(Path process) throws IOException {
         put(Kind.COUNT, "threads", countEntries(process.resolve("task")));
-        countDescriptors(process.resolve("fd"), acceptedSockets(process));
+        countDescriptors(process.resolve("fd"));
         for (String line : Files.readAllLines(process.resolve("status"))) {
             if (line.startsWith("VmRSS:")) {
                 memoryBytes.put("resident", Long.parseLong(line.replaceAll("\\D", "")) << 10);
@@ -78,37 +75,13 @@ final class Census {
         }
     }
 
-    /** The sockets on a listening port, named as in the links of descriptors. */
-    private static Set<String> acceptedSockets(Path process) throws IOException {
-        Set<String> listeningPorts = new HashSet<>();
-        Map<String, String> portsBySocket = new HashMap<>();
-        for (Path table : List.of(process.resolve("net/tcp"), process.resolve("net/tcp6"))) {
-            for (String line :
-                    Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
-                // The columns of proc_net(5): 1 is the local address, 3 the state, 9 the inode.
-                String[] columns = line.strip().split(" +", -1);
-                String port = columns[1].substring(columns[1].indexOf(':') + 1);
-                portsBySocket.put("socket:[" + columns[9] + "]", port);
-                if (columns[3].equals(TCP_LISTEN)) {
-                    listeningPorts.add(port);
-                }
-            }
-        }
-        portsBySocket.values().retainAll(listeningPorts);
-        return portsBySocket.keySet();
-    }
-
-    /** A node with all roles has both ends of the gateways' pools, so each end is a measure. */
-    private void countDescriptors(Path directory, Set<String> accepted) throws IOException {
+    private void countDescriptors(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path each : entries.toList()) {
                 try {
                     String target = Files.readSymbolicLink(each).toString();
                     if (target.startsWith("socket:")) {
-                        put(
-                                Kind.SOCKETS,
-                                accepted.contains(target) ? "accepted sockets" : "opened sockets",
-                                1);
+                        put(Kind.SOCKETS, "sockets", 1);
                     } else if (target.contains("/journal/")) {
                         put(
                                 new Measure(

@@ -39,9 +39,8 @@ final class GrowthChecker {
     private static final int OBJECTS_PER_SOCKET = 8;
 
     /**
-     * How many sockets a node may add in a whole run, in each direction. A gateway chooses among a
-     * fixed number of connections to each broker by the hash of a name, and opens each on first
-     * use.
+     * How many sockets a node may add in a whole run. A gateway chooses among a fixed number of
+     * connections to each broker by the hash of a name, and opens each on first use.
      */
     private static final int POOLED_SOCKETS_MAX = 72;
 
@@ -120,7 +119,7 @@ final class GrowthChecker {
             } else if (each.kind() == Kind.SOCKETS) {
                 List<Long> sockets = values(each, weeks);
                 long added = sockets.getLast() - Collections.min(sockets.subList(1, weeks.size()));
-                socketGrowth.merge(each.node(), (double) added / steps, Double::sum);
+                socketGrowth.put(each.node(), (double) added / steps);
             }
         }
         Set<Measure> growing = new HashSet<>();
