@@ -28,6 +28,13 @@ final class Census {
     /** Each of eight files is opened again at its first direct write. One has the last frame. */
     private static final long JOURNAL_DESCRIPTORS_MAX = 2 * 8 + 1;
 
+    /** An open file has one object of each. The journal's are counted as its descriptors. */
+    private static final List<String> CLASSES_OF_FILE =
+            List.of(
+                    "sun.nio.ch.FileChannelImpl",
+                    "sun.nio.ch.FileChannelImpl$Closer",
+                    "sun.nio.ch.NativeThreadSet");
+
     private static final Pattern CLASS = Pattern.compile("(?m)^ *\\d+: +(\\d+) +(\\d+) +(\\S+)");
 
     private final Node node;
@@ -83,13 +90,7 @@ final class Census {
                     if (target.startsWith("socket:")) {
                         put(Kind.SOCKETS, "sockets", 1);
                     } else if (target.contains("/journal/")) {
-                        put(
-                                new Measure(
-                                        node.name(),
-                                        Kind.LIMITED_FILES,
-                                        "journal descriptors",
-                                        JOURNAL_DESCRIPTORS_MAX),
-                                1);
+                        put(journalDescriptors(), 1);
                     } else {
                         put(Kind.COUNT, "other descriptors", 1);
                     }
@@ -98,6 +99,11 @@ final class Census {
                 }
             }
         }
+    }
+
+    private Measure journalDescriptors() {
+        return new Measure(
+                node.name(), Kind.LIMITED_FILES, "journal descriptors", JOURNAL_DESCRIPTORS_MAX);
     }
 
     private static long countEntries(Path directory) throws IOException {
@@ -127,6 +133,8 @@ final class Census {
         if (!memoryBytes.containsKey("live heap")) {
             throw new IOException(node.name() + " returned no class histogram: " + histogram);
         }
+        long ofJournal = values.getOrDefault(journalDescriptors(), 0L);
+        CLASSES_OF_FILE.forEach(each -> put(HeapClasses.measure(node.name(), each), -ofJournal));
     }
 
     private void readMetrics() throws IOException {
