@@ -483,7 +483,9 @@ class AlertConditionsTest {
                 "IsrFlaps",
                 "Unavailable");
         // The canary is offline too if the full disk has taken its follower out of sync.
-        overviewSays("Broker 1 is down", "single-0 is offline|are offline.*single");
+        overviewSays(
+                "Broker 1 is down",
+                "single-0 is offline|are offline.*\\((__canary-\\d, )*single-0(, __canary-\\d)*\\)");
     }
 
     @Test
