@@ -1,6 +1,7 @@
 package io.taffrail.systemtest.backup;
 
 import io.taffrail.systemtest.cluster.FaultRunTest;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -9,6 +10,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The same backups in a real S3 server, and backups during the fault run. */
 @Tag("swarm")
@@ -42,9 +45,10 @@ class S3BackupTest extends BackupTest {
     @Test
     @Order(8)
     @Timeout(value = 14, unit = TimeUnit.MINUTES)
-    void aBackupDuringFaultsHasEveryAcknowledgedRecord() {
+    void aBackupDuringFaultsHasEveryAcknowledgedRecord(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path cluster) {
         FaultRunTest.run(
-                directory.resolve("faults"),
+                cluster,
                 List.of(
                         "AWS_ACCESS_KEY_ID=" + Seaweed.ACCESS_KEY,
                         "AWS_SECRET_ACCESS_KEY=" + Seaweed.SECRET_KEY,
