@@ -17,6 +17,7 @@ import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
@@ -147,7 +148,7 @@ final class QuorumJoin implements AutoCloseable {
 
     private boolean join(Established leader, List<Established> all) throws IOException {
         boolean isMember = leader.hasMember(config.nodeId());
-        if (isMember && isOutsideQuorum && isRunning()) {
+        if (isMember && isOutsideQuorum && knowsItIsVoter()) {
             marker.delete();
             LOG.info("controller {} has caught up and is now a voter", config.nodeId());
             return true;
@@ -214,10 +215,19 @@ final class QuorumJoin implements AutoCloseable {
         return config.peers().stream().filter(peer -> peer.id() == id).findFirst().orElseThrow();
     }
 
-    private boolean isRunning() throws IOException {
-        return hasGroup()
-                && server.getDivision(RatisNames.GROUP).getInfo().getLifeCycleState()
-                        == LifeCycle.State.RUNNING;
+    /** The others can commit the entry that adds this controller before it arrives here. */
+    private boolean knowsItIsVoter() throws IOException {
+        if (!hasGroup()) {
+            return false;
+        }
+        RaftServer.Division division = server.getDivision(RatisNames.GROUP);
+        if (division.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING) {
+            return false;
+        }
+        RaftConfiguration voters = division.getRaftConf();
+        return voters.getPeer(server.getId()) != null
+                && voters.getPreviousPeers().isEmpty()
+                && division.getInfo().getLastAppliedIndex() >= voters.getLogEntryIndex();
     }
 
     private boolean hasGroup() {

@@ -99,6 +99,11 @@ public final class RatisMetadataLog implements MetadataLog {
     /** The last entry that was applied before the server was suspended. */
     private long resumedIndex = -1;
 
+    /** Also the lock for opening and closing the server. */
+    private final Suspension suspension = new Suspension();
+
+    private boolean isClosed;
+
     /**
      * @param seed initializes the generator of the seeds that this controller stamps commands with
      * @param onBroken stops the node; called if the log cannot be applied, or cannot be written and
@@ -122,7 +127,7 @@ public final class RatisMetadataLog implements MetadataLog {
 
     /** Makes the log survive a full disk. Call it before {@link #start}. */
     public void useReserve(DiskReserve reserve) {
-        diskWatch = new DiskWatch(config.directory(), reserve, new Suspension(), onBroken);
+        diskWatch = new DiskWatch(config.directory(), reserve, suspension, onBroken);
     }
 
     private final class Suspension implements DiskWatch.Server {
@@ -132,7 +137,7 @@ public final class RatisMetadataLog implements MetadataLog {
         }
 
         @Override
-        public void suspend() {
+        public synchronized void suspend() {
             try {
                 closeServer();
             } catch (IOException e) {
@@ -143,7 +148,7 @@ public final class RatisMetadataLog implements MetadataLog {
         }
 
         @Override
-        public void resume() throws IOException {
+        public synchronized void resume() throws IOException {
             resumedIndex = state.image().appliedIndex();
             openServer();
         }
@@ -190,6 +195,7 @@ public final class RatisMetadataLog implements MetadataLog {
                         this::onLeaderChanged,
                         onBroken,
                         this::onLogFailed,
+                        this::onNotVoter,
                         seenVoters);
         var builder =
                 RaftServer.newBuilder()
@@ -275,6 +281,37 @@ public final class RatisMetadataLog implements MetadataLog {
                 failure);
         if (!config.isAlone()) {
             onBroken.accept(failure);
+        }
+    }
+
+    private void onNotVoter() {
+        RaftServer closed = server;
+        Thread.ofPlatform().daemon().name("controller-reopening").start(() -> continueJoin(closed));
+    }
+
+    /**
+     * Ratis starts a joining controller's election timer before the entry that adds it has arrived,
+     * and closes the log if that entry is late. The log has caught up by then, so it can be kept
+     * like a newcomer's.
+     */
+    private void continueJoin(@Nullable RaftServer closed) {
+        synchronized (suspension) {
+            if (isClosed
+                    || closed == null
+                    || closed != server
+                    || !new JoinMarker(config.directory()).exists()) {
+                return;
+            }
+            LOG.info(
+                    "controller {} lost the leader while it was being added: retrying",
+                    config.nodeId());
+            suspension.suspend();
+            try {
+                JoinMarker.writeForNewcomer(config.directory());
+                suspension.resume();
+            } catch (IOException | RuntimeException e) {
+                onLogFailed(e);
+            }
         }
     }
 
@@ -431,7 +468,10 @@ public final class RatisMetadataLog implements MetadataLog {
         if (diskWatch != null) {
             diskWatch.close();
         }
-        closeServer();
+        synchronized (suspension) {
+            isClosed = true;
+            closeServer();
+        }
     }
 
     private void closeServer() throws IOException {

@@ -24,6 +24,7 @@ import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
@@ -60,6 +61,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private final Consumer<RaftPeerId> onLeaderChanged;
     private final Consumer<Throwable> onBroken;
     private final Consumer<Throwable> onLogFailed;
+    private final Runnable onNotVoter;
     private final Set<Integer> seenVoters;
 
     /**
@@ -68,6 +70,8 @@ final class RatisStateMachine extends BaseStateMachine {
      * @param onBroken called if a command could not be applied; the node must stop, because its
      *     state no longer matches the log
      * @param onLogFailed called if the log could not be written; it accepts no entries afterwards
+     * @param onNotVoter called if Ratis has closed the log, because an election found that this
+     *     controller is not a voter
      * @param seenVoters receives the voters of every configuration that is applied
      */
     RatisStateMachine(
@@ -78,6 +82,7 @@ final class RatisStateMachine extends BaseStateMachine {
             Consumer<RaftPeerId> onLeaderChanged,
             Consumer<Throwable> onBroken,
             Consumer<Throwable> onLogFailed,
+            Runnable onNotVoter,
             Set<Integer> seenVoters) {
         this.state = state;
         this.resumedIndex = resumedIndex;
@@ -86,6 +91,7 @@ final class RatisStateMachine extends BaseStateMachine {
         this.onLeaderChanged = onLeaderChanged;
         this.onBroken = onBroken;
         this.onLogFailed = onLogFailed;
+        this.onNotVoter = onNotVoter;
         this.seenVoters = seenVoters;
     }
 
@@ -187,6 +193,13 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failed) {
         onLogFailed.accept(cause);
+    }
+
+    @Override
+    public void notifyServerShutdown(RoleInfoProto role, boolean isWholeServer) {
+        if (!isWholeServer) {
+            onNotVoter.run();
+        }
     }
 
     @Override
