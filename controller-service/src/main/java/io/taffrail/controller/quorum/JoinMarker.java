@@ -22,9 +22,9 @@ import java.util.stream.Stream;
  * rejoin by itself, or {@code guest} if an operator must add it. It is synced before the first byte
  * of the log is written, and deleted once the log is complete.
  *
- * <p>With {@code newcomer}, the controller has an id that never voted, or a log that has caught up.
- * It adds itself, and keeps its log at a restart: no prefix of that log makes it a voter too early,
- * and a quorum of two could not admit it again.
+ * <p>With {@code newcomer}, the controller has an id that never voted. It adds itself, and keeps
+ * its log at a restart: no prefix of that log makes it a voter too early, and a quorum of two could
+ * not admit it again.
  */
 public final class JoinMarker {
 
@@ -55,7 +55,7 @@ public final class JoinMarker {
         return exists() && Files.readString(file).strip().equals(NEWCOMER);
     }
 
-    /** Prepares the metadata directory for a controller that adds itself to the quorum. */
+    /** Prepares an empty metadata directory for a controller that adds itself to the quorum. */
     public static void writeForNewcomer(Path directory) throws IOException {
         new JoinMarker(Files.createDirectories(directory)).write(NEWCOMER);
     }

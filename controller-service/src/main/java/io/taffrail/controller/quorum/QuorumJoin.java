@@ -59,7 +59,7 @@ final class QuorumJoin implements AutoCloseable {
     private String lastFailure = "";
 
     /**
-     * @param server started, without a log
+     * @param server started, without a log or with one that was opened outside the quorum
      */
     QuorumJoin(
             QuorumConfig config,
@@ -80,6 +80,7 @@ final class QuorumJoin implements AutoCloseable {
 
     private void run() {
         try {
+            isOutsideQuorum = hasGroup();
             while (!isAdmitted() && !closed.await(RETRY_MS, TimeUnit.MILLISECONDS)) {
                 continue;
             }
@@ -104,6 +105,11 @@ final class QuorumJoin implements AutoCloseable {
 
     private boolean step(PeerProbe probe) throws IOException {
         isOutsideQuorum |= marker.isNewcomer();
+        if (isOutsideQuorum && knowsItIsVoter()) {
+            marker.delete();
+            LOG.info("controller {} has caught up and is now a voter", config.nodeId());
+            return true;
+        }
         Map<Integer, PeerState> others = new TreeMap<>();
         for (QuorumConfig.Peer peer : others()) {
             others.put(peer.id(), probe.probe(peer.id()));
@@ -148,11 +154,7 @@ final class QuorumJoin implements AutoCloseable {
 
     private boolean join(Established leader, List<Established> all) throws IOException {
         boolean isMember = leader.hasMember(config.nodeId());
-        if (isMember && isOutsideQuorum && knowsItIsVoter()) {
-            marker.delete();
-            LOG.info("controller {} has caught up and is now a voter", config.nodeId());
-            return true;
-        }
+
         if (isMember && hasGroup()) {
             logStatus("has opened a log and is being added to the quorum");
             return false;

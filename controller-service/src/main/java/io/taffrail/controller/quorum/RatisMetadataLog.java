@@ -204,8 +204,7 @@ public final class RatisMetadataLog implements MetadataLog {
                         .setProperties(RatisProperties.of(config))
                         .setParameters(parameters())
                         .setOption(marker.hasLog() ? StartupOption.RECOVER : StartupOption.FORMAT);
-        boolean mustBeAdmitted =
-                config.peers().size() > 1 && (!marker.hasLog() || marker.isNewcomer());
+        boolean mustBeAdmitted = config.peers().size() > 1 && (!marker.hasLog() || marker.exists());
         if (!mustBeAdmitted) {
             builder.setGroup(RatisNames.group(config.peers()));
         }
@@ -291,15 +290,12 @@ public final class RatisMetadataLog implements MetadataLog {
 
     /**
      * Ratis starts a joining controller's election timer before the entry that adds it has arrived,
-     * and closes the log if that entry is late. The log has caught up by then, so it can be kept
-     * like a newcomer's.
+     * and closes the log if that entry is late. The log has caught up by then, so it is kept.
      */
     private void continueJoin(@Nullable RaftServer closed) {
+        var marker = new JoinMarker(config.directory());
         synchronized (suspension) {
-            if (isClosed
-                    || closed == null
-                    || closed != server
-                    || !new JoinMarker(config.directory()).exists()) {
+            if (isClosed || closed == null || closed != server || !marker.exists()) {
                 return;
             }
             LOG.info(
@@ -307,8 +303,8 @@ public final class RatisMetadataLog implements MetadataLog {
                     config.nodeId());
             suspension.suspend();
             try {
-                JoinMarker.writeForNewcomer(config.directory());
-                suspension.resume();
+                resumedIndex = state.image().appliedIndex();
+                open(marker);
             } catch (IOException | RuntimeException e) {
                 onLogFailed(e);
             }

@@ -3,10 +3,12 @@ package io.taffrail.controller.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.controller.command.CommandReply.Accepted;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -31,8 +33,9 @@ class InterruptedJoinTest {
 
     @Test
     void itCompletesTheJoinWithoutARestart() throws Exception {
-        try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
-            controllers.foundWithABroker();
+        try (var controllers = new ThreeControllers(directory, 10_000)) {
+            controllers.electAfter(Duration.ofSeconds(2));
+            controllers.startAll().foundWithABroker();
             controllers.createTopic("before");
             int id = controllers.follower();
             controllers.stop(id);
@@ -54,6 +57,37 @@ class InterruptedJoinTest {
         }
     }
 
+    @Test
+    void oneThatAnOperatorRemovesMeanwhileWaitsToBeAddedAgain() throws Exception {
+        try (var controllers = new ThreeControllers(directory, 10_000)) {
+            controllers.electAfter(Duration.ofSeconds(2));
+            controllers.startAll().foundWithABroker();
+            var addition = new VoterChange.Add(controllers.addPeer(4));
+            AtomicBoolean isCutOff =
+                    cutOffWhenAdded(4, controllers.leader().image().appliedIndex());
+            controllers.start(4);
+            change(controllers, addition);
+            await().atMost(LIMIT).until(() -> isCutOff.get() && controllers.log(4).leaderId() < 0);
+
+            change(controllers, new VoterChange.Remove(4));
+            reconnect();
+
+            await().during(Duration.ofSeconds(3))
+                    .atMost(LIMIT)
+                    .until(() -> controllers.leader().quorum().voters().size() == 3);
+            change(controllers, addition);
+            controllers.createTopic("after");
+            controllers.awaitTopicOn(4, "after");
+        }
+    }
+
+    private static void change(ThreeControllers controllers, VoterChange change) {
+        await().atMost(LIMIT)
+                .until(() ->
+                        controllers.leader().changeVoters(change, "User:test").get()
+                                instanceof Accepted);
+    }
+
     /** Drops the entry that adds the controller, and all requests after its first as a voter. */
     private static AtomicBoolean cutOffWhenAdded(int id, long afterIndex) {
         var isCutOff = new AtomicBoolean();
@@ -66,9 +100,8 @@ class InterruptedJoinTest {
                                 request.getEntriesList().stream()
                                         .anyMatch(entry ->
                                                 entry.getIndex() > afterIndex
-                                                        && entry.getConfigurationEntry()
-                                                                        .getOldPeersCount()
-                                                                == 2);
+                                                        && addsVoter(
+                                                                entry.getConfigurationEntry()));
                         if (addsIt || isCutOff.get()) {
                             throw new IllegalStateException("dropped");
                         }
@@ -77,5 +110,9 @@ class InterruptedJoinTest {
                     return true;
                 });
         return isCutOff;
+    }
+
+    private static boolean addsVoter(RaftConfigurationProto voters) {
+        return voters.getOldPeersCount() > 0 && voters.getPeersCount() > voters.getOldPeersCount();
     }
 }
