@@ -13,7 +13,7 @@ public record RulesLevels(short min, short max) {
     public static final String FEATURE = "taffrail.rules";
 
     /** What this build supports. docs/reference/feature-levels.md lists what each level enables. */
-    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 10);
+    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 11);
 
     /** The level from which gateways coordinate groups. */
     public static final short COORDINATED_GROUPS = 3;
