@@ -31,6 +31,8 @@ class LogConfigsTest {
                     "deletion.protection.enable",
                     "restore.backup",
                     "restore.topic.id",
+                    "retention.groups",
+                    "retention.max.ms",
                     "schedule.max.records",
                     "schedule.paused",
                     "schedule.state",

@@ -41,6 +41,8 @@ final class NewerSettingsRules {
                     Map.entry(TierConfigs.COPY_BYTES_PER_SECOND, RulesLevels.TIER_RULES),
                     Map.entry(TierConfigs.FETCH_BYTES_PER_SECOND, RulesLevels.TIER_RULES),
                     Map.entry(ShareConfigs.EXTENDED_RETRIES, RulesLevels.DELIVERY_NOTICES),
+                    Map.entry(TopicConfigs.RETENTION_GROUPS, RulesLevels.UNREAD_RECORDS),
+                    Map.entry(TopicConfigs.RETENTION_MAX_MS, RulesLevels.UNREAD_RECORDS),
                     Map.entry(PassiveMode.SETTING, RulesLevels.PASSIVE_MODE));
 
     private NewerSettingsRules() {}

@@ -46,6 +46,8 @@ public final class TopicConfigs {
     public static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
     public static final String PREALLOCATE = "preallocate";
     public static final String RETENTION_BYTES = "retention.bytes";
+    public static final String RETENTION_GROUPS = "retention.groups";
+    public static final String RETENTION_MAX_MS = "retention.max.ms";
     public static final String RETENTION_MS = "retention.ms";
     public static final String SEGMENT_BYTES = "segment.bytes";
     public static final String SEGMENT_INDEX_BYTES = "segment.index.bytes";
@@ -190,7 +192,19 @@ public final class TopicConfigs {
                         "log.retention.minutes",
                         MINUTE_MS,
                         "log.retention.hours",
-                        HOUR_MS);
+                        HOUR_MS)
+                .with(
+                        RETENTION_GROUPS,
+                        LIST,
+                        "",
+                        any(),
+                        "The consumer groups, queues and webhooks (`webhook:TOPIC:NAME`) whose unfinished records are kept beyond `retention.ms`. Their offsets do not expire. A group without a position keeps all records. `retention.bytes`, compaction and purges still apply.")
+                .with(
+                        RETENTION_MAX_MS,
+                        LONG,
+                        RetentionHold.DEFAULT_MAX,
+                        atLeast(-2),
+                        "The age at which a record is deleted although a group in `retention.groups` has not finished it, in milliseconds; -1 for no limit, or -2 for 30 days more than `retention.ms`. It never shortens `retention.ms`.");
     }
 
     private static void compression(ConfigCatalogue.Builder catalogue) {

@@ -151,6 +151,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, the tombstone of a delivery differs from that of a producer. */
     public static final short MARKED_RELEASES = 10;
 
+    /** From this level on, a topic can keep the records that named groups have not finished. */
+    public static final short UNREAD_RECORDS = 11;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }
