@@ -24,6 +24,7 @@ export interface Webhook {
   gateway: number | null;
   state: WebhookState;
   problem: string | null;
+  warning?: string | null;
   queue: WebhookQueue | null;
   failing_record?: FailingRecord | null;
 }

@@ -81,6 +81,7 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
             <Fact name="Gateway">{webhook.gateway ?? "none"}</Fact>
           </Facts>
           {webhook.problem !== null && <Status signal={webhookSignal(webhook)}>{webhook.problem}</Status>}
+          {webhook.warning != null && <Status signal="warn">{webhook.warning}</Status>}
           {failing != null && (
             <p>
               Offset {failing.offset} of partition {failing.partition} has failed since{" "}

@@ -121,7 +121,7 @@ components:
         state: {type: string, enum: [active, blocked]}
         problem: {type: [string, 'null'], description: 'Why the endpoint is blocked.'}
         retry_window_ms: {type: integer, format: int64, description: 'How long a retry is recognized; 0 without a delivery id, and -1 for no limit.'}
-        warning: {type: [string, 'null'], description: 'Why an event could be stored twice or rejected.'}
+        warning: {type: [string, 'null'], description: 'Why an event could be stored twice or rejected, or why its creator should save the endpoint again.'}
     InboundResultList:
       type: object
       required: [results, silent_gateways]

@@ -140,6 +140,7 @@ components:
         paused: {type: boolean}
         has_dead_letter_topic: {type: boolean, description: 'If false, rejected and exhausted records are discarded.'}
         problem: {type: [string, 'null'], description: The first problem of any partition.}
+        warning: {type: string, description: 'Why the dead letters should be configured again. Not in lists.'}
         ready: {type: [integer, 'null'], format: int64}
         in_flight: {type: [integer, 'null'], format: int64}
         delayed: {type: [integer, 'null'], format: int64}

@@ -96,6 +96,7 @@ components:
         gateway: {type: [integer, 'null'], format: int32}
         state: {type: string, enum: [active, probing, paused, blocked, unknown], description: 'A webhook is `probing` while it is slowed down by 429, 502 to 504 or failed connections.'}
         problem: {type: [string, 'null']}
+        warning: {type: [string, 'null'], description: 'Why its creator should save it again.'}
         failing_record: {oneOf: [{$ref: '#/components/schemas/WebhookFailingRecord'}, {type: 'null'}]}
         queue: {oneOf: [{$ref: '#/components/schemas/WorkQueue'}, {type: 'null'}]}
         secret: {type: string}

@@ -3,6 +3,7 @@ package io.taffrail.broker.api;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ImageCodec;
+import io.taffrail.kernel.metadata.MetadataEvent.GroupListChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.link.ControllerLink;
@@ -48,6 +49,9 @@ record ExportMetadataHandler(ControllerLink link, Function<MetadataImage, Effect
                         .toList();
         // Sessions and browser tokens do not outlive their cluster.
         MetadataImage exported = image.evolve(new TokenSecretChanged(null), image.appliedIndex());
+        for (String id : image.access().groupLists().keySet()) {
+            exported = exported.evolve(new GroupListChanged(id, null), image.appliedIndex());
+        }
         return new ExportMetadataResponse(
                 Errors.NONE.code(), null, ImageCodec.encode(exported), defaults);
     }

@@ -14,6 +14,7 @@ import io.taffrail.kernel.access.AccessChange.DeleteUser;
 import io.taffrail.kernel.access.AccessChange.KeyUsed;
 import io.taffrail.kernel.access.AccessChange.SetMembership;
 import io.taffrail.kernel.access.AccessChange.SignOut;
+import io.taffrail.kernel.access.AccessChange.StoreGroupList;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
@@ -68,6 +69,7 @@ final class AccountRules {
                             access.tokenSecret() == null
                                     ? List.of(new TokenSecretChanged(secret))
                                     : List.of());
+            case StoreGroupList c -> GroupListRules.store(access, c.list(), nowMs);
             case ChangeWebhook c -> WebhookRules.change(access, c);
             case ChangeInbound c -> InboundRules.change(access, c);
             case Audit audit -> accept(List.of(new Audited(audit)));

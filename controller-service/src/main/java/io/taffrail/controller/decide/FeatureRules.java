@@ -11,6 +11,7 @@ import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
+import io.taffrail.kernel.access.AccessChange.StoreGroupList;
 import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.BrokerConfigs;
@@ -152,6 +153,9 @@ public final class FeatureRules {
                 new ArrayList<MetadataEvent>(BackupRules.downgradeEvents(image, command.level()));
         events.addAll(TierRules.downgradeEvents(image, command.level()));
         events.addAll(MirrorRules.downgradeEvents(image, command.level()));
+        if (command.level() < RulesLevels.GROUP_LISTS) {
+            events.addAll(GroupListRules.expire(image.access(), Long.MAX_VALUE));
+        }
         if (command.level() < RulesLevels.DEAD_LETTER_CREATORS) {
             events.addAll(QueueRules.withoutCreators(image));
         }
@@ -233,8 +237,10 @@ public final class FeatureRules {
                 || BackupRules.setsAny(command, BackupConfigs.NAMES)) {
             return RulesLevels.BACKUPS;
         }
-        if (command instanceof ChangeAccess) {
-            return RulesLevels.ACCOUNTS;
+        if (command instanceof ChangeAccess access) {
+            return access.change() instanceof StoreGroupList
+                    ? RulesLevels.GROUP_LISTS
+                    : RulesLevels.ACCOUNTS;
         }
         if (command instanceof AccessCommand) {
             return LevelGatedSettings.LEVEL;

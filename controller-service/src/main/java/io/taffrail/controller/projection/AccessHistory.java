@@ -16,6 +16,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
 import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.Audited;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.GroupListChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
@@ -54,7 +55,7 @@ final class AccessHistory {
             }
             case AccountChanged e ->
                     account(e.user(), image.access().account(e.user()), e.account());
-            case TokenSecretChanged _ -> null;
+            case TokenSecretChanged _, GroupListChanged _ -> null;
             case WebhookChanged e ->
                     webhook(e.id(), image.access().webhooks().get(e.id()), e.webhook());
             case InboundChanged e ->

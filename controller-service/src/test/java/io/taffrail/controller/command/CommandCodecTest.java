@@ -32,6 +32,7 @@ import io.taffrail.controller.command.ControllerCommand.RemoveAcls;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
+import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.AccessChange.ChangeInbound;
 import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
@@ -44,6 +45,7 @@ import io.taffrail.kernel.access.AccessChange.SignOut;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.GroupList;
 import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Origin;
@@ -209,6 +211,8 @@ class CommandCodecTest {
                     new ChangeAccess(new DeleteUser("alice", true)),
                     new ChangeAccess(new SetMembership("payments", "alice", true)),
                     new ChangeAccess(new SignOut("alice", "s", 9)),
+                    new ChangeAccess(
+                            new AccessChange.StoreGroupList(new GroupList(Set.of("a", "b"), 9))),
                     new ChangeAccess(new CreateTokenSecret("c2VjcmV0")),
                     new ChangeAccess(
                             new ChangeInbound(

@@ -24,6 +24,9 @@ public sealed interface AccessChange {
     /** Ends a dashboard session, which would otherwise last until that time. */
     record SignOut(String user, String session, long expiresMs) implements AccessChange {}
 
+    /** Stores a list, or postpones its expiry. */
+    record StoreGroupList(GroupList list) implements AccessChange {}
+
     /** Sets the secret with which gateways sign tokens, unless one exists. */
     record CreateTokenSecret(String secret) implements AccessChange {
 

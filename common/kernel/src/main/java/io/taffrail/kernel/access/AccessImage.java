@@ -27,6 +27,7 @@ public final class AccessImage {
     private final TreePMap<String, Account> accounts;
     private final TreePMap<Webhook.Id, Webhook> webhooks;
     private final TreePMap<InboundEndpoint.Id, InboundEndpoint> inbound;
+    private final TreePMap<String, GroupList> groupLists;
     private final @Nullable String tokenSecret;
 
     private AccessImage(
@@ -37,6 +38,7 @@ public final class AccessImage {
             TreePMap<String, Account> accounts,
             TreePMap<Webhook.Id, Webhook> webhooks,
             TreePMap<InboundEndpoint.Id, InboundEndpoint> inbound,
+            TreePMap<String, GroupList> groupLists,
             @Nullable String tokenSecret) {
         this.acls = acls;
         this.credentials = credentials;
@@ -45,11 +47,13 @@ public final class AccessImage {
         this.accounts = accounts;
         this.webhooks = webhooks;
         this.inbound = inbound;
+        this.groupLists = groupLists;
         this.tokenSecret = tokenSecret;
     }
 
     private static AccessImage empty() {
         return new AccessImage(
+                TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),
@@ -85,12 +89,42 @@ public final class AccessImage {
                 account.equals(Account.NONE) ? accounts.minus(user) : accounts.plus(user, account),
                 webhooks,
                 inbound,
+                groupLists,
                 tokenSecret);
     }
 
     public AccessImage withTokenSecret(@Nullable String secret) {
         return new AccessImage(
-                acls, credentials, quotas, apiKeys, accounts, webhooks, inbound, secret);
+                acls,
+                credentials,
+                quotas,
+                apiKeys,
+                accounts,
+                webhooks,
+                inbound,
+                groupLists,
+                secret);
+    }
+
+    /** The groups of sessions and tokens, by {@link GroupList#id}. */
+    public Map<String, GroupList> groupLists() {
+        return groupLists;
+    }
+
+    /**
+     * @param list null deletes it
+     */
+    public AccessImage withGroupList(String id, @Nullable GroupList list) {
+        return new AccessImage(
+                acls,
+                credentials,
+                quotas,
+                apiKeys,
+                accounts,
+                webhooks,
+                inbound,
+                list == null ? groupLists.minus(id) : groupLists.plus(id, list),
+                tokenSecret);
     }
 
     /** All webhooks, by topic and name. */
@@ -121,6 +155,7 @@ public final class AccessImage {
                 accounts,
                 webhook == null ? webhooks.minus(id) : webhooks.plus(id, webhook),
                 inbound,
+                groupLists,
                 tokenSecret);
     }
 
@@ -141,6 +176,7 @@ public final class AccessImage {
                 accounts,
                 webhooks,
                 endpoint == null ? inbound.minus(id) : inbound.plus(id, endpoint),
+                groupLists,
                 tokenSecret);
     }
 
@@ -228,7 +264,15 @@ public final class AccessImage {
 
     private AccessImage withAcls(TreePMap<ResourcePattern, PVector<Acl>> changed) {
         return new AccessImage(
-                changed, credentials, quotas, apiKeys, accounts, webhooks, inbound, tokenSecret);
+                changed,
+                credentials,
+                quotas,
+                apiKeys,
+                accounts,
+                webhooks,
+                inbound,
+                groupLists,
+                tokenSecret);
     }
 
     /**
@@ -243,6 +287,7 @@ public final class AccessImage {
                 accounts,
                 webhooks,
                 inbound,
+                groupLists,
                 tokenSecret);
     }
 
@@ -258,6 +303,7 @@ public final class AccessImage {
                 accounts,
                 webhooks,
                 inbound,
+                groupLists,
                 tokenSecret);
     }
 
@@ -273,6 +319,7 @@ public final class AccessImage {
                 accounts,
                 webhooks,
                 inbound,
+                groupLists,
                 tokenSecret);
     }
 

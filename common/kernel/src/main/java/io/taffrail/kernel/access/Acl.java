@@ -19,7 +19,8 @@ public record Acl(
         boolean isOfGroup =
                 principal.type().equals(Principal.GROUP)
                         && (caller.groups().contains(principal.name())
-                                || account.groups().contains(principal.name()));
+                                || account.groups().contains(principal.name())
+                                || (!isAllowed && caller.groups().contains(TokenGroups.UNKNOWN)));
         boolean isOfCaller =
                 principal.equals(caller.principal())
                         || principal.equals(Principal.EVERYONE)

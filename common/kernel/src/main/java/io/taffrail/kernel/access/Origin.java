@@ -48,6 +48,10 @@ public record Origin(
         return new Origin(Kind.EXTERNAL, "", "", issuedMs, groups);
     }
 
+    public Origin withGroups(Set<String> names) {
+        return new Origin(kind, reference, session, issuedMs, names);
+    }
+
     public Origin withSession(String id) {
         return new Origin(kind, reference, id, issuedMs, groups);
     }

@@ -84,6 +84,13 @@ public final class DeadLetterPermissions {
                 && copies == copies(settings);
     }
 
+    /** The user whose permissions the group's dead letters need, or null. */
+    public static @Nullable Creator creator(MetadataImage image, String group) {
+        Map<String, String> settings = image.configs(ConfigResource.group(group));
+        String stored = settings.get(CREATOR);
+        return stored == null || written(image, settings) == null ? null : Creator.decode(stored);
+    }
+
     /** Why the group's dead letters from that topic must wait, with the remedy, or null. */
     public static @Nullable String denial(
             MetadataImage image,

@@ -10,8 +10,10 @@ import io.taffrail.kernel.access.AccessChange.DeleteUser;
 import io.taffrail.kernel.access.AccessChange.KeyUsed;
 import io.taffrail.kernel.access.AccessChange.SetMembership;
 import io.taffrail.kernel.access.AccessChange.SignOut;
+import io.taffrail.kernel.access.AccessChange.StoreGroupList;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.GroupList;
 import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Webhook;
@@ -85,6 +87,10 @@ public final class AccessChangeCodec {
                     out.uuid(c.replaces());
                 }
             }
+            case StoreGroupList c -> {
+                out.u8(10);
+                write(out, c.list());
+            }
             case Audit c -> {
                 out.u8(7);
                 writeAudit(out, c);
@@ -112,6 +118,7 @@ public final class AccessChangeCodec {
                 yield new ChangeInbound(
                         id, InboundCodec.read(in, id), in.bool() ? in.uuid() : null);
             }
+            case 10 -> new StoreGroupList(readGroupList(in));
             default -> throw new UnreadableMetadata("unknown access change " + tag);
         };
     }
@@ -154,6 +161,16 @@ public final class AccessChangeCodec {
 
     static Account readAccount(FieldReader in) {
         return new Account(Set.copyOf(in.list(in::text)), in.number(), readMap(in, in::number));
+    }
+
+    static void write(FieldWriter out, GroupList list) {
+        writeNames(out, list.names());
+        out.number(list.expiresMs());
+    }
+
+    static GroupList readGroupList(FieldReader in) {
+        // Colleagues share most of their groups.
+        return new GroupList(Set.copyOf(in.list(() -> in.text().intern())), in.number());
     }
 
     static void writeAudit(FieldWriter out, Audit audit) {

@@ -18,6 +18,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
 import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.Audited;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.GroupListChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
@@ -75,6 +76,14 @@ public final class AccessCodec {
                 out.u8(29);
                 InboundCodec.write(out, e.id(), e.endpoint());
             }
+            case GroupListChanged e -> {
+                out.u8(30);
+                out.text(e.id());
+                out.bool(e.list() != null);
+                if (e.list() != null) {
+                    AccessChangeCodec.write(out, e.list());
+                }
+            }
             case Audited e -> {
                 out.u8(27);
                 AccessChangeCodec.writeAudit(out, e.audit());
@@ -129,6 +138,9 @@ public final class AccessCodec {
                 InboundEndpoint.Id id = InboundCodec.readId(in);
                 yield new InboundChanged(id, InboundCodec.read(in, id));
             }
+            case 30 ->
+                    new GroupListChanged(
+                            in.text(), in.bool() ? AccessChangeCodec.readGroupList(in) : null);
             default ->
                     throw new UnreadableMetadata(
                             "event " + tag + " is not an access control event");
@@ -152,6 +164,7 @@ public final class AccessCodec {
         image.accounts().forEach((user, account) -> events.add(new AccountChanged(user, account)));
         image.webhooks().forEach((id, webhook) -> events.add(new WebhookChanged(id, webhook)));
         image.inbound().forEach((id, endpoint) -> events.add(new InboundChanged(id, endpoint)));
+        image.groupLists().forEach((id, list) -> events.add(new GroupListChanged(id, list)));
         if (image.tokenSecret() != null) {
             events.add(new TokenSecretChanged(image.tokenSecret()));
         }

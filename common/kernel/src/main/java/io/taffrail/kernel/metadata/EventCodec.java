@@ -159,7 +159,7 @@ public final class EventCodec {
             case 14 -> readTopic(in, true);
             case 15 -> new PartitionsAdded(in.uuid(), in.list(() -> readPartition(in, true)));
             case 16 -> new PartitionChanged(in.uuid(), readPartition(in, true), readReason(in));
-            case 17, 18, 19, 20, 21, 24, 25, 26, 27, 28, 29 -> AccessCodec.read(in, tag);
+            case 17, 18, 19, 20, 21, 24, 25, 26, 27, 28, 29, 30 -> AccessCodec.read(in, tag);
             case 22 ->
                     new ReplicaReported(
                             in.uuid(),

@@ -4,6 +4,7 @@ import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.GroupList;
 import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ScramCredential;
@@ -143,6 +144,11 @@ public sealed interface MetadataEvent {
     record ApiKeyChanged(String id, @Nullable ApiKey key) implements AccessEvent {}
 
     record AccountChanged(String user, Account account) implements AccessEvent {}
+
+    /**
+     * @param list null deletes it
+     */
+    record GroupListChanged(String id, @Nullable GroupList list) implements AccessEvent {}
 
     record TokenSecretChanged(@Nullable String secret) implements AccessEvent {
 

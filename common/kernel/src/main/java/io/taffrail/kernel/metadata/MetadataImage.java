@@ -12,6 +12,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.ClusterCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.GroupListChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
@@ -311,6 +312,7 @@ public final class MetadataImage {
             case QuotaChanged e -> access.with(e.entity(), e.key(), e.value());
             case ApiKeyChanged e -> access.with(e.id(), e.key());
             case AccountChanged e -> access.withAccount(e.user(), e.account());
+            case GroupListChanged e -> access.withGroupList(e.id(), e.list());
             case TokenSecretChanged e -> access.withTokenSecret(e.secret());
             case InboundChanged e -> access.withInbound(e.id(), e.endpoint());
             case WebhookChanged e -> access.withWebhook(e.id(), e.webhook());

@@ -154,6 +154,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, a topic can keep the records that named groups have not finished. */
     public static final short UNREAD_RECORDS = 11;
 
+    /** From this level on, the metadata has the groups that do not fit into a cookie or token. */
+    public static final short GROUP_LISTS = 11;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

@@ -7,6 +7,7 @@ import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.GroupList;
 import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Origin;
@@ -302,6 +303,8 @@ class ImageCodecTest {
                 new MetadataEvent.AccountChanged(
                         "alice", new Account(Set.of("payments"), 4, Map.of("s", 9L))),
                 new MetadataEvent.TokenSecretChanged("c2VjcmV0"),
+                new MetadataEvent.GroupListChanged("g", new GroupList(Set.of("a", "b"), 9)),
+                new MetadataEvent.GroupListChanged("g", null),
                 new MetadataEvent.InboundChanged(new InboundEndpoint.Id("pushes", "github"), null),
                 new MetadataEvent.WebhookChanged(new Webhook.Id("orders", "billing"), null),
                 new MetadataEvent.Audited(

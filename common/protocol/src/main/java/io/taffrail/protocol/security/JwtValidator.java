@@ -4,6 +4,7 @@ import io.taffrail.certificate.TrustedAuthorities;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.access.TokenGroups;
 import io.taffrail.kernel.config.ListenerConfigs;
 import io.taffrail.kernel.config.ListenerSettings;
 import io.taffrail.kernel.runtime.Clock;
@@ -277,14 +278,26 @@ public final class JwtValidator {
         return "it is malformed, or has no user name as a string in the claim " + userClaim;
     }
 
-    /** The names in a claim, which is a list or one name. {@code a.b} may be nested. */
+    /** The user's {@link TokenGroups}. */
     public static Set<String> groups(Map<?, ?> claims, String name) {
+        return TokenGroups.complete(
+                isOmitted(claims, name) ? Set.of(TokenGroups.UNKNOWN) : names(claims, name));
+    }
+
+    private static boolean isOmitted(Map<?, ?> claims, String name) {
+        return claims.get("_claim_names") instanceof Map<?, ?> omitted
+                && omitted.containsKey(name)
+                && !claims.containsKey(name);
+    }
+
+    /** The names in a claim, which is a list or one name. {@code a.b} may be nested. */
+    private static Set<String> names(Map<?, ?> claims, String name) {
         Object value = claims.get(name);
         int dot = name.indexOf('.');
         if (value == null
                 && dot > 0
                 && claims.get(name.substring(0, dot)) instanceof Map<?, ?> nested) {
-            return groups(nested, name.substring(dot + 1));
+            return names(nested, name.substring(dot + 1));
         }
         Stream<?> values =
                 value instanceof Collection<?> list ? list.stream() : Stream.ofNullable(value);
@@ -307,9 +320,7 @@ public final class JwtValidator {
      * while an ACL denies a group. Treating them as none would bypass that ACL.
      */
     public static boolean hidesDeniedGroups(Map<?, ?> claims, String name, AccessImage users) {
-        return claims.get("_claim_names") instanceof Map<?, ?> omitted
-                && omitted.containsKey(name)
-                && !claims.containsKey(name)
+        return isOmitted(claims, name)
                 && users.acls().stream()
                         .anyMatch(acl ->
                                 !acl.isAllowed() && acl.principal().type().equals(Principal.GROUP));

@@ -9,6 +9,7 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
+import io.taffrail.kernel.access.TokenGroups;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -156,7 +157,7 @@ class ProviderTokensTest {
     void aTokenDeterminesTheUserAndTheGroups(Shape shape) throws Exception {
         JwtValidator.Valid valid = validate(shape, AccessImage.EMPTY);
         assertThat(valid.user()).isEqualTo(shape.user());
-        assertThat(valid.origin().groups()).isEqualTo(shape.groups());
+        assertThat(valid.origin().groups()).isEqualTo(TokenGroups.complete(shape.groups()));
     }
 
     @Test
@@ -192,7 +193,8 @@ class ProviderTokensTest {
         Shape overage =
                 entra(
                         "{'aud':'app-id','oid':'a','_claim_names':{'groups':'src1'},'_claim_sources':{'src1':{'endpoint':'https://graph.example.com'}}}");
-        assertThat(validate(overage, withGroupAcl(true)).origin().groups()).isEmpty();
+        assertThat(validate(overage, withGroupAcl(true)).origin().groups())
+                .isEqualTo(TokenGroups.complete(Set.of(TokenGroups.UNKNOWN)));
         assertThatThrownBy(() -> validate(overage, withGroupAcl(false)))
                 .hasMessage(JwtValidator.OMITTED_GROUPS);
         assertThat(validate(entra("{'aud':'app-id','oid':'a'}"), withGroupAcl(false)).user())

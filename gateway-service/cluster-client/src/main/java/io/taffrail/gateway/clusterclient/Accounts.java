@@ -31,6 +31,10 @@ public final class Accounts {
         return metadata.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.ACCOUNTS;
     }
 
+    public boolean storesGroupLists() {
+        return metadata.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.GROUP_LISTS;
+    }
+
     /** Acts without a permission check. The history records the caller. */
     public AccessAdmin as(Caller caller) {
         return ports.accessAdmin(Access.unrestricted(caller));
@@ -51,7 +55,12 @@ public final class Accounts {
     public boolean changeAndAwait(
             Caller caller, AccessChange change, Predicate<AccessImage> isApplied) {
         return change(caller, change).join() instanceof CallResult.Success<Done>
-                && metadata.await(image -> isApplied.test(image.access()), PROPAGATION_TIMEOUT_MS)
-                        .join();
+                && await(isApplied);
+    }
+
+    /** Waits until this gateway's metadata meets the condition, and returns whether it does. */
+    public boolean await(Predicate<AccessImage> condition) {
+        return metadata.await(image -> condition.test(image.access()), PROPAGATION_TIMEOUT_MS)
+                .join();
     }
 }

@@ -2,6 +2,7 @@ package io.taffrail.gateway.app.signin;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.CallerProofs;
+import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.app.signin.GatewayTokenSigner.VerifiedToken;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Principal;
@@ -60,9 +61,9 @@ final class ForwardedCallerProvider implements AuthenticationProvider, CallerPro
             return null;
         }
         Principal user = Principal.parse(verified.user());
+        Credential credential = tokens.credential(verified, user.name());
         return new UserAuthentication(
-                new Caller(user, verified.text(HOST), verified.origin().groups()),
-                tokens.credential(verified, user.name()));
+                new Caller(user, verified.text(HOST), credential.origin().groups()), credential);
     }
 
     @Override

@@ -3,16 +3,12 @@ package io.taffrail.gateway.app.signin;
 import com.nimbusds.jose.jwk.source.ImmutableSecret;
 import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.clusterclient.Accounts;
-import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.Origin;
-import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.runtime.Clock;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.CredentialsExpiredException;
@@ -40,15 +36,12 @@ final class GatewayTokenSigner {
     private static final String API_KEY = "api_key";
     private static final String SESSION = "sid";
     private static final String ISSUED = "ext";
-    private static final String GROUPS = "groups";
-
-    /** Browsers drop a cookie above 4 KB. */
-    private static final int GROUP_CHARACTERS_MAX = 1_500;
 
     private final ClusterSecret secret;
     private final String purpose;
     private final Accounts accounts;
     private final Clock clock;
+    private final GroupClaims groups;
     private volatile @Nullable Coders coders;
 
     private record Coders(String secret, JwtEncoder encoder, JwtDecoder decoder) {}
@@ -58,6 +51,7 @@ final class GatewayTokenSigner {
         this.purpose = purpose;
         this.accounts = accounts;
         this.clock = clock;
+        this.groups = new GroupClaims(accounts, clock);
     }
 
     private Coders coders(String present) {
@@ -97,24 +91,8 @@ final class GatewayTokenSigner {
             if (!origin.session().isEmpty()) {
                 builder.claim(SESSION, origin.session());
             }
-            if (!origin.groups().isEmpty()) {
-                builder.claim(GROUPS, groupsThatFit(origin.groups()));
-            }
+            groups.write(origin.groups(), builder);
         });
-    }
-
-    /** If the groups do not all fit, keeps only those that ACLs name. */
-    private List<String> groupsThatFit(Set<String> groups) {
-        boolean fitsAll = String.join("','", groups).length() <= GROUP_CHARACTERS_MAX;
-        Set<Principal> named =
-                fitsAll
-                        ? Set.of()
-                        : accounts.users().acls().stream()
-                                .map(Acl::principal)
-                                .collect(Collectors.toSet());
-        return groups.stream()
-                .filter(group -> fitsAll || named.contains(new Principal(Principal.GROUP, group)))
-                .toList();
     }
 
     /** Returns null unless the token was signed for this purpose. Does not check expiry. */
@@ -132,8 +110,8 @@ final class GatewayTokenSigner {
      * @throws CredentialsExpiredException if the token has expired or was revoked
      */
     Credential credential(VerifiedToken verified, String user) {
-        var credential = new Credential(user, verified.origin(), verified.endMs());
-        if (!credential.isValid(accounts.users(), clock.nowMs())) {
+        Origin origin = verified.origin();
+        if (clock.nowMs() >= verified.endMs() || !origin.isValid(accounts.users(), user)) {
             throw new CredentialsExpiredException(
                     clock.nowMs() >= verified.endMs()
                             ? "the token expired at "
@@ -141,13 +119,17 @@ final class GatewayTokenSigner {
                                     + ": request a new one"
                             : "the credential that the token was issued with was revoked");
         }
-        return credential;
+        return new Credential(
+                user,
+                origin.withGroups(groups.read(verified.token(), origin.kind())),
+                verified.endMs());
     }
 
     /** The claims of a token whose signature is valid. */
     record VerifiedToken(Jwt token, long endMs) {
 
-        Origin origin() {
+        /** Without the groups. */
+        private Origin origin() {
             String password = textOrNull(PASSWORD);
             String key = textOrNull(API_KEY);
             String issued = textOrNull(ISSUED);
@@ -164,9 +146,7 @@ final class GatewayTokenSigner {
                     password != null ? password : Objects.requireNonNullElse(key, ""),
                     Objects.requireNonNullElse(textOrNull(SESSION), ""),
                     issuedMs,
-                    Set.copyOf(
-                            Objects.requireNonNullElse(
-                                    token.getClaimAsStringList(GROUPS), List.of())));
+                    Set.of());
         }
 
         String user() {

@@ -4,6 +4,7 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.CallerPermissions;
 import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.ProxyErrors;
 import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.kernel.access.Caller;
@@ -65,7 +66,14 @@ public final class HttpAuthenticationFilter extends HttpFilter {
                     new AuthenticationUnavailableException("this node has not loaded the users yet")
                             .problem());
         } else if (isEnabledNow) {
-            security.get().doFilter(request, response, chain);
+            // Spring Security does not expect that reading or writing a session can fail.
+            try {
+                security.get().doFilter(request, response, chain);
+            } catch (AuthenticationUnavailableException e) {
+                ProxyErrors.respondByPath(request, response, e.problem());
+            } catch (ProblemException e) {
+                ProxyErrors.respondByPath(request, response, e.problem());
+            }
         } else {
             CallerAccess anonymous = permissions.anonymous(request.getRemoteAddr());
             HttpCall.setCaller(

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.app.signin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -12,6 +13,15 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpServer;
 import io.taffrail.gateway.app.SecuredGateway;
+import io.taffrail.kernel.access.Acl;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.ResourcePattern;
+import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
+import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
+import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -25,12 +35,18 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.web.util.UriComponentsBuilder;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Users sign in through an OpenID Connect provider, which runs locally here. */
 @Tag("slow")
@@ -38,6 +54,7 @@ class OpenIdSignInTest {
 
     private static final AtomicReference<String> NONCE = new AtomicReference<>("");
 
+    private static volatile Map<String, Object> userClaims = Map.of();
     private static HttpServer provider;
     private static String issuer;
     private static RSAKey key;
@@ -102,14 +119,14 @@ class OpenIdSignInTest {
     /** The provider's token response for an authorization code. */
     private static String token() {
         Instant now = Instant.now();
+        var claims = new JWTClaimsSet.Builder().claim("login", "root");
+        userClaims.forEach(claims::claim);
         var id =
                 new SignedJWT(
                         new JWSHeader.Builder(JWSAlgorithm.RS256).keyID("one").build(),
-                        new JWTClaimsSet.Builder()
-                                .issuer(issuer)
+                        claims.issuer(issuer)
                                 .subject("4711")
                                 .audience("taffrail")
-                                .claim("login", "root")
                                 .claim("nonce", NONCE.get())
                                 .issueTime(Date.from(now))
                                 .expirationTime(Date.from(now.plusSeconds(60)))
@@ -207,5 +224,131 @@ class OpenIdSignInTest {
         assertThat(response.headers().firstValue("Location")).hasValue("../../../?sign-in=refused");
         assertThat(response.headers().firstValue("Set-Cookie").orElse(""))
                 .doesNotContain("taffrail-session");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,x", "53,x", "1000,x", "30,部"})
+    void aNewAclAppliesToTheSessionItsTokenAndItsEndpoint(int count, String letter)
+            throws Exception {
+        String topic = "cards" + count;
+        List<String> groups = groups(letter.repeat(32) + count, count);
+        String session = signIn(Map.of("login", "erin", "groups", groups));
+        grant(topic, "Group:" + groups.getFirst());
+        String token =
+                "Bearer "
+                        + send("POST", "/tokens", "{\"topic\":\"" + topic + "\"}", session)
+                                .path("token")
+                                .asString();
+        assertThat(putEndpoint(topic, session).path("warning").isNull()).isTrue();
+        assertThat(read(topic, "Cookie", session)).isEqualTo(200);
+        assertThat(read(topic, "Authorization", token)).isEqualTo(200);
+        // nginx has 4 KB for all response headers.
+        assertThat(session).hasSizeLessThan(2_600);
+        assertThat(token).hasSizeLessThan(2_600);
+
+        acl(topic, "Group:" + groups.getLast(), false);
+
+        assertThat(read(topic, "Cookie", session)).isEqualTo(403);
+        assertThat(read(topic, "Authorization", token)).isEqualTo(403);
+        await().untilAsserted(() ->
+                assertThat(endpoint(topic))
+                        .contains("\"blocked\"", "not authorized", "\"warning\":null"));
+    }
+
+    @Test
+    void everyDenialOfAGroupAppliesIfTheProviderOmittedTheGroups() throws Exception {
+        String session = signIn(Map.of("login", "omar", "_claim_names", Map.of("groups", "src1")));
+        grant("omitted", "User:omar");
+        assertThat(read("omitted", "Cookie", session)).isEqualTo(200);
+
+        acl("omitted", "Group:guests", false);
+
+        assertThat(read("omitted", "Cookie", session)).isEqualTo(403);
+    }
+
+    @Test
+    void aShortenedSessionEndsAtLevel11AndItsEndpointIsReportedUntilItIsRenewed() throws Exception {
+        List<String> groups = groups("department", 200);
+        grant("old", "Group:" + groups.getFirst());
+        setLevel((short) 10);
+        String shortened = signIn(Map.of("login", "erin", "groups", groups));
+        String complete = signIn(Map.of("login", "erin", "groups", groups.subList(0, 1)));
+        putEndpoint("old", shortened);
+
+        setLevel(RulesLevels.GROUP_LISTS);
+
+        assertThat(read("old", "Cookie", shortened)).isEqualTo(401);
+        assertThat(read("old", "Cookie", complete)).isEqualTo(200);
+        await().untilAsserted(() ->
+                assertThat(endpoint("old"))
+                        .contains("\"active\"", "groups of the creator User:erin"));
+        putEndpoint("old", signIn(Map.of("login", "erin", "groups", groups)));
+        assertThat(endpoint("old")).contains("\"warning\":null");
+    }
+
+    @BeforeEach
+    void reset() {
+        setLevel(RulesLevels.GROUP_LISTS);
+        userClaims = Map.of();
+        var cluster = secured.gateway().cluster();
+        cluster.image().access().acls().forEach(acl -> cluster.apply(new AclRemoved(acl)));
+    }
+
+    private static List<String> groups(String prefix, int count) {
+        return IntStream.range(0, count).mapToObj(i -> prefix + "-" + i).toList();
+    }
+
+    private static String signIn(Map<String, Object> claims) throws Exception {
+        userClaims = claims;
+        Left left = leave();
+        return cookie(
+                secured.get(
+                        "/ui/v1/session/code/provider?code=c&state=" + left.query().get("state"),
+                        "Cookie",
+                        left.cookie()),
+                "taffrail-session");
+    }
+
+    private static void setLevel(short level) {
+        secured.gateway().cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, level));
+    }
+
+    private static void grant(String topic, String principal) {
+        secured.gateway().cluster().addTopic(topic, 1);
+        acl(topic, principal, true);
+    }
+
+    private static void acl(String name, String principal, boolean isAllowed) {
+        secured.gateway()
+                .cluster()
+                .apply(
+                        new AclAdded(
+                                new Acl(
+                                        ResourcePattern.literal(ResourceKind.TOPIC, name),
+                                        Principal.parse(principal),
+                                        "*",
+                                        Operation.ALL,
+                                        isAllowed)));
+    }
+
+    private static int read(String topic, String... headers) throws Exception {
+        return secured.get("/topics/" + topic + "/records", headers).statusCode();
+    }
+
+    private static String endpoint(String topic) throws Exception {
+        return secured.getAs(SecuredGateway.ROOT, "/topics/" + topic + "/inbound/in").body();
+    }
+
+    private static JsonNode putEndpoint(String topic, String session) throws Exception {
+        return send("PUT", "/topics/" + topic + "/inbound/in", "{\"sender\":\"github\"}", session);
+    }
+
+    private static JsonNode send(String method, String path, String body, String session)
+            throws Exception {
+        var response =
+                secured.send(
+                        method, path, body, "Cookie", session, "Content-Type", "application/json");
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
+        return JsonMapper.shared().readTree(response.body());
     }
 }

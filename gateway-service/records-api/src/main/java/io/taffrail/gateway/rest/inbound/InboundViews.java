@@ -7,6 +7,7 @@ import io.taffrail.gateway.origin.ClientAddress;
 import io.taffrail.gateway.rest.peer.PathSegment;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.kernel.access.InboundEndpoint;
+import io.taffrail.kernel.access.TokenGroups;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -60,7 +61,14 @@ final class InboundViews {
         json.put("state", problem == null ? "active" : "blocked");
         json.put("problem", problem);
         json.put("retry_window_ms", windowMs);
-        json.put("warning", defaults.warning(endpoint.id().topic(), config));
+        String ofGroups =
+                TokenGroups.warning(
+                        endpoint.creator().caller(),
+                        services.metadata().image().access(),
+                        "save the endpoint again");
+        json.put(
+                "warning",
+                ofGroups != null ? ofGroups : defaults.warning(endpoint.id().topic(), config));
         return json;
     }
 

@@ -13,8 +13,10 @@ import io.taffrail.gateway.queue.DeadLetterCopies;
 import io.taffrail.gateway.queue.QueueCreation;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.webhook.WebhookDefinitions;
+import io.taffrail.kernel.access.Creator;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.TokenGroups;
 import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
@@ -404,6 +406,15 @@ public final class QueueAdministration {
             partitions.add(partition);
         }
         json.put("partitions", partitions);
+        MetadataImage image = services.metadata().image();
+        if (DeadLetterPermissions.creator(image, group) instanceof Creator creator
+                && TokenGroups.warning(
+                                creator.caller(),
+                                image.access(),
+                                "set " + ShareConfigs.DEAD_LETTER_TOPIC + " again")
+                        instanceof String warning) {
+            json.put("warning", warning);
+        }
         if (call.caller().now().allows(Operation.DESCRIBE_CONFIGS, ResourceKind.GROUP, group)) {
             Map<String, String> configs = new TreeMap<>();
             SETTINGS.forEach(name -> configs.put(name, setting(group, name)));

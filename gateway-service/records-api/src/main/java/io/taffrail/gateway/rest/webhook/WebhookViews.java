@@ -16,6 +16,7 @@ import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.TokenGroups;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.wire.QueueCounts;
@@ -149,6 +150,12 @@ final class WebhookViews {
         json.put("gateway", gateway == PartitionImage.NO_COORDINATOR ? null : gateway);
         json.put("state", status.state());
         json.put("problem", status.problem());
+        json.put(
+                "warning",
+                TokenGroups.warning(
+                        webhook.creator(),
+                        services.metadata().image().access(),
+                        "send PUT again, with the same URL"));
         json.put("failing_record", status.failingRecord());
         json.put("queue", null);
         return json;
