@@ -2,12 +2,14 @@ package io.taffrail.broker;
 
 import io.taffrail.broker.BrokerEnvironment.KafkaListeners;
 import io.taffrail.broker.api.BrokerHandlers;
+import io.taffrail.broker.api.WireHoldSources;
 import io.taffrail.broker.api.WireIsrProposals;
 import io.taffrail.broker.api.WirePeers;
 import io.taffrail.broker.api.WireReplicaReports;
 import io.taffrail.broker.api.WireSchemaLog;
 import io.taffrail.broker.compactor.CompactionRunner;
 import io.taffrail.broker.compactor.CompactorSettings;
+import io.taffrail.broker.hold.TopicHolds;
 import io.taffrail.broker.link.FetchersByLoop;
 import io.taffrail.broker.logdirs.HungDisks;
 import io.taffrail.broker.logdirs.LogDirStore;
@@ -255,12 +257,19 @@ public final class BrokerNode implements AutoCloseable {
                             security.unauthenticated(),
                             environment.pool(NodeMemory.Use.QUEUE_STATE),
                             clock);
+            var holds =
+                    new TopicHolds(
+                            following,
+                            queues,
+                            new WireHoldSources(client, peers, link::image, link::refresh),
+                            environment.newWorker("retention"));
             List<ApiHandler> handlers =
                     BrokerHandlers.all(
                             config.nodeId(),
                             following,
                             queues,
                             tiers,
+                            holds,
                             opened,
                             throttle,
                             link,
@@ -284,6 +293,7 @@ public final class BrokerNode implements AutoCloseable {
                                 hungDisks,
                                 () -> releaseClients(handlers),
                                 following,
+                                holds,
                                 opened,
                                 () -> settings,
                                 config.maintenanceMs(),

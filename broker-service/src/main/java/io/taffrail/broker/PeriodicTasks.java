@@ -1,5 +1,6 @@
 package io.taffrail.broker;
 
+import io.taffrail.broker.hold.TopicHolds;
 import io.taffrail.broker.logdirs.HungDisks;
 import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.partition.LastContacts;
@@ -42,6 +43,7 @@ final class PeriodicTasks {
     private final Runnable whileHung;
     private final List<Loop> partitionLoops;
     private final Partitions partitions;
+    private final TopicHolds holds;
     private final LogDirStore logs;
     private final Supplier<Settings> settings;
     private final long maintenanceMs;
@@ -87,6 +89,7 @@ final class PeriodicTasks {
             HungDisks hungDisks,
             Runnable whileHung,
             Partitions partitions,
+            TopicHolds holds,
             LogDirStore logs,
             Supplier<Settings> settings,
             long maintenanceMs,
@@ -100,6 +103,7 @@ final class PeriodicTasks {
         this.whileHung = whileHung;
         this.partitionLoops = loops.partitions();
         this.partitions = partitions;
+        this.holds = holds;
         this.logs = logs;
         this.settings = settings;
         this.maintenanceMs = maintenanceMs;
@@ -190,6 +194,7 @@ final class PeriodicTasks {
                         sinceRetentionMs = 0;
                         hasRunRetention = true;
                         partitions.maintain(settings.get().producerExpirationMs());
+                        holds.check(settings.get().producerExpirationMs());
                     }
                     scheduleRetention();
                 });

@@ -6,6 +6,7 @@ import io.taffrail.simulation.backup.BackupSimulation;
 import io.taffrail.simulation.cluster.QueueSimulation;
 import io.taffrail.simulation.cluster.WebhookSimulation;
 import io.taffrail.simulation.gateway.GatewaySimulation;
+import io.taffrail.simulation.gateway.HoldSimulation;
 import io.taffrail.simulation.gateway.MemberSimulation;
 import io.taffrail.simulation.gateway.ScheduleSimulation;
 import io.taffrail.simulation.mirror.MirrorSimulation;
@@ -75,6 +76,7 @@ class RepeatableSeedsTest {
             lines.add("webhook %d: %s".formatted(seed, new WebhookSimulation(seed).run()));
             lines.add("gateway %d: %s".formatted(seed, new GatewaySimulation(seed).run()));
             lines.add("member %d: %s".formatted(seed, new MemberSimulation(seed).run()));
+            lines.add("hold %d: %s".formatted(seed, new HoldSimulation(seed).run()));
             lines.add("schedule %d: %s".formatted(seed, new ScheduleSimulation(seed).run()));
         }
         return lines.stream().flatMap(String::lines).toList();

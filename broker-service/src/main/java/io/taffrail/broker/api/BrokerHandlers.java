@@ -1,5 +1,6 @@
 package io.taffrail.broker.api;
 
+import io.taffrail.broker.hold.TopicHolds;
 import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.partition.LastContacts;
 import io.taffrail.broker.partition.Partition;
@@ -58,6 +59,7 @@ public final class BrokerHandlers {
             Partitions partitions,
             Queues queues,
             Tiering tiering,
+            TopicHolds holds,
             LogDirStore store,
             ReplicationThrottle throttle,
             ControllerLink link,
@@ -99,6 +101,7 @@ public final class BrokerHandlers {
         handlers.add(new BrokerStatsHandler(partitions, requests));
         handlers.add(new BrokerCompactionHandler(partitions, Partition::compaction, compactor));
         handlers.add(new BrokerTieringHandler(partitions, tiering, clock));
+        handlers.add(new HeldRecordsHandler(holds));
         handlers.add(new PartitionStatusHandler(partitions));
         handlers.add(new ExportMetadataHandler(link, configs));
         handlers.add(new ImportMetadataHandler(link));

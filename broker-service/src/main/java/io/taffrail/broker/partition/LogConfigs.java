@@ -6,6 +6,7 @@ import io.taffrail.broker.storage.TierSettings;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.protocol.records.Compression;
@@ -20,12 +21,16 @@ final class LogConfigs {
 
     static LogConfig of(EffectiveConfigs configs, String topic) {
         LogConfig local = untiered(configs, topic);
-        return configs.topicBoolean(topic, TierConfigs.ENABLE)
-                ? tiered(local, configs, topic)
-                : local;
+        RetentionHold hold = RetentionHold.of(configs, topic);
+        LogConfig.Builder config =
+                configs.topicBoolean(topic, TierConfigs.ENABLE)
+                        ? tiered(local, hold.maxMs(), configs, topic)
+                        : local.toBuilder().retentionMs(hold.maxMs());
+        return config.hold(hold.extendsRetention() ? hold : null).build();
     }
 
-    private static LogConfig tiered(LogConfig total, EffectiveConfigs configs, String topic) {
+    private static LogConfig.Builder tiered(
+            LogConfig total, long totalMs, EffectiveConfigs configs, String topic) {
         long localMs =
                 local(
                         configs.topicLong(topic, TierConfigs.LOCAL_RETENTION_MS),
@@ -48,11 +53,10 @@ final class LogConfigs {
                 .tier(
                         new TierSettings(
                                 configs.topicBoolean(topic, TierConfigs.COPY_DISABLE),
-                                total.retentionMs(),
+                                totalMs,
                                 total.retentionBytes(),
                                 lagMs,
-                                lagBytes))
-                .build();
+                                lagBytes));
     }
 
     private static long local(long limit, long total) {
@@ -94,6 +98,7 @@ final class LogConfigs {
                 configs.topicBoolean(topic, BackupConfigs.IN_PROGRESS),
                 configs.topicBoolean(topic, MirrorConfigs.IN_PROGRESS),
                 configs.topicLong(topic, BackupConfigs.RETENTION_PAUSED_UNTIL_MS),
+                null,
                 null,
                 null);
     }

@@ -125,8 +125,7 @@ final class TierWork {
                 appliesRetention
                         || problems.containsKey(Job.RETENTION)
                         || (!image.isEmpty() && image.oldestMs() == TierImage.UNKNOWN);
-        // An outdated tier that expires would take the records in the gap with it.
-        if (isRetentionDue && !(isRecovering && hasGap && !image.isEmpty())) {
+        if (isRetentionDue && !mayBeOutdated()) {
             due.add(Job.RETENTION);
         }
         if (!isRecovering) {
@@ -138,6 +137,16 @@ final class TierWork {
         }
         advance();
         updateStatus();
+    }
+
+    /** An outdated tier that expires would take the records in the gap with it. */
+    boolean mayBeOutdated() {
+        PartitionLog log = leading();
+        return log != null
+                && partition.isTiered()
+                && !term.isIndexFound
+                && !tier.image().isEmpty()
+                && log.view().logStartOffset() > tier.image().endOffset();
     }
 
     private boolean isSweepDue(TierImage image) {

@@ -75,6 +75,7 @@ final class Queue {
 
     private long fetchedMs;
     private long importedVersion;
+    private int rewinds;
 
     /** Null until the queue has needed a download. */
     private @Nullable DownloadTurns<QueueKey> downloads;
@@ -544,7 +545,21 @@ final class Queue {
         }
     }
 
+    QueueResult redrive(long offset) {
+        rewinds++;
+        return deadLetters.redrive(offset);
+    }
+
+    /** It counts once the state is stored, which otherwise omits skipped offsets. */
+    QueueStart start() {
+        int known = rewinds;
+        writes.onChange();
+        return new QueueStart(
+                state.startOffset(), () -> !isClosed && !isDeleted && rewinds == known);
+    }
+
     private QueueResult replace(Snapshot next) {
+        rewinds++;
         remoteFailure = null;
         state.close();
         state = restored(next);

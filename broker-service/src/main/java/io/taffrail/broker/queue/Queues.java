@@ -20,10 +20,12 @@ import io.taffrail.protocol.wire.QueueCommand.Item;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.QueueResult;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -195,6 +197,40 @@ public final class Queues {
                 });
     }
 
+    /** Empty if there is no such queue. It fails if that is unknown. */
+    public CompletableFuture<Optional<QueueStart>> storedStart(QueueKey key) {
+        if (image().topic(QueueStateTopic.NAME) == null) {
+            // A load would create the topic.
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        var done = new CompletableFuture<Optional<QueueStart>>();
+        Consumer<Rejection> failed =
+                error -> {
+                    if (error.reason() == ErrorCode.GROUP_ID_NOT_FOUND) {
+                        done.complete(Optional.empty());
+                    } else {
+                        done.completeExceptionally(new IOException(error.message()));
+                    }
+                };
+        submit(
+                key,
+                Creation.NONE,
+                queue -> {
+                    QueueStart start = queue.start();
+                    queue.whenStored(error -> {
+                        if (error == null) {
+                            done.complete(Optional.of(start));
+                        } else {
+                            failed.accept(error);
+                        }
+                    });
+                },
+                failed,
+                done::isDone,
+                () -> {});
+        return done;
+    }
+
     /** Releases the records of a member whose session has ended. */
     public void releaseAll(QueueKey key, String holder) {
         ifOpen(key, queue -> queue.releaseAll(holder));
@@ -256,8 +292,7 @@ public final class Queues {
             case DELETE -> delete(key);
             case SKIP ->
                     change(key, Creation.NONE, queue -> queue.state().deadLetter(item.offset()));
-            case REDRIVE ->
-                    change(key, Creation.NONE, queue -> queue.deadLetters.redrive(item.offset()));
+            case REDRIVE -> change(key, Creation.NONE, queue -> queue.redrive(item.offset()));
             case ACCEPT, RELEASE, RETURN, REJECT, RENEW -> {
                 var acknowledgement =
                         new Acknowledgement(

@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage;
 
+import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.protocol.records.StoredCompression;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param retentionPausedUntilMs {@code restore.retention.paused.until.ms}
  * @param recordCheck additional validation of produced records, or null
  * @param tier null unless {@code remote.storage.enable} is set
+ * @param hold null unless retention waits for groups. The log's own time limit is then {@code
+ *     retention.max.ms}, and the leader moves its start over finished records
  */
 public record LogConfig(
         int segmentBytes,
@@ -61,7 +64,8 @@ public record LogConfig(
         boolean isMirrored,
         long retentionPausedUntilMs,
         @Nullable RecordCheck recordCheck,
-        @Nullable TierSettings tier) {
+        @Nullable TierSettings tier,
+        @Nullable RetentionHold hold) {
 
     public static final LogConfig DEFAULT =
             new LogConfig(
@@ -87,6 +91,7 @@ public record LogConfig(
                     false,
                     false,
                     0,
+                    null,
                     null,
                     null);
 
@@ -174,6 +179,7 @@ public record LogConfig(
         private final long retentionPausedUntilMs;
         private @Nullable RecordCheck recordCheck;
         private @Nullable TierSettings tier;
+        private @Nullable RetentionHold hold;
 
         private Builder(LogConfig from) {
             segmentBytes = from.segmentBytes;
@@ -200,6 +206,7 @@ public record LogConfig(
             retentionPausedUntilMs = from.retentionPausedUntilMs;
             recordCheck = from.recordCheck;
             tier = from.tier;
+            hold = from.hold;
         }
 
         public Builder segmentBytes(int value) {
@@ -312,6 +319,11 @@ public record LogConfig(
             return this;
         }
 
+        public Builder hold(@Nullable RetentionHold value) {
+            hold = value;
+            return this;
+        }
+
         public LogConfig build() {
             return new LogConfig(
                     segmentBytes,
@@ -337,7 +349,8 @@ public record LogConfig(
                     isMirrored,
                     retentionPausedUntilMs,
                     recordCheck,
-                    tier);
+                    tier,
+                    hold);
         }
     }
 }

@@ -31,8 +31,6 @@ class LogConfigsTest {
                     "deletion.protection.enable",
                     "restore.backup",
                     "restore.topic.id",
-                    "retention.groups",
-                    "retention.max.ms",
                     "schedule.max.records",
                     "schedule.paused",
                     "schedule.state",
@@ -56,6 +54,9 @@ class LogConfigsTest {
                                 with(before, TierConfigs.ENABLE, "true"),
                                 TierConfigs.COPY_LAG_MS,
                                 "1");
+            }
+            if (key.name().equals(TopicConfigs.RETENTION_MAX_MS)) {
+                before = with(before, TopicConfigs.RETENTION_GROUPS, "billing");
             }
             String other = otherValue(key);
             if (other != null

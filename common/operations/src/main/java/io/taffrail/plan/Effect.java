@@ -68,6 +68,17 @@ public record Effect(String text, boolean isLoss) {
         if (name.equals(TIERING)) {
             return Boolean.parseBoolean(before) && !Boolean.parseBoolean(after);
         }
+        if (name.equals("retention.groups")) {
+            List<String> kept = Stream.of(after.split(",")).map(String::strip).toList();
+            return Stream.of(before.split(","))
+                    .anyMatch(each -> !each.isBlank() && !kept.contains(each.strip()));
+        }
+        if (name.equals("retention.max.ms")) {
+            // The default depends on retention.ms, so it can be lower than any other value.
+            return after.equals("-2")
+                    ? !before.equals(after)
+                    : mayDeleteRecords("retention.ms", before, after);
+        }
         if (POLICY.matcher(name).matches()) {
             return Stream.of("delete", "compact")
                     .anyMatch(each -> after.contains(each) && !before.contains(each));

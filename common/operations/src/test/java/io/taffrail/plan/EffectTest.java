@@ -19,6 +19,12 @@ class EffectTest {
         "retention.ms, 7, 604800000, false",
         "retention.ms, 7, -1, false",
         "local.retention.ms, 100, 7, false",
+        "retention.groups, 'a,b', b, true",
+        "retention.groups, a, 'b, a', false",
+        "retention.groups, '', a, false",
+        "retention.max.ms, -1, -2, true",
+        "retention.max.ms, 100, 7, true",
+        "retention.max.ms, -2, -1, false",
         "segment.ms, 100, 7, false"
     })
     void aSettingThatKeepsFewerRecordsIsALoss(

@@ -46,6 +46,18 @@ class NewerSettingsRulesTest {
         assertThat(given.when(level(7))).isEqualTo(new Accepted());
     }
 
+    @ParameterizedTest
+    @CsvSource({"retention.groups, billing", "retention.max.ms, -1"})
+    void retentionWaitsForGroupsOnlyFromLevel11(String name, String value) {
+        given.when(level(10));
+        assertThat(given.rejection(set(TOPIC, name, value)))
+                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+
+        given.when(level(11));
+        assertThat(given.when(set(TOPIC, name, value))).isEqualTo(new Accepted());
+        assertThat(given.rejection(level(10))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
+    }
+
     @Test
     void level7AcceptsWhatItsOlderControllersAccept() {
         String name = "max.decompressed.message.bytes";

@@ -133,7 +133,7 @@ final class SimDeployment {
         propose(new DeleteTopic(topicId), () -> world.controllers().image().topic(topicId) == null);
     }
 
-    private void propose(ControllerCommand command, BooleanSupplier isDone) {
+    void propose(ControllerCommand command, BooleanSupplier isDone) {
         await(
                 command::toString,
                 () -> {

@@ -52,7 +52,9 @@ final class LogTrim {
      */
     boolean retain(long highWatermark, long nowMs) throws IOException {
         boolean hasRolled =
-                ((isScarce() && freesSpaceWhenRolled()) || awaitsUpload(highWatermark, nowMs))
+                ((isScarce() && freesSpaceWhenRolled())
+                                || isReleased()
+                                || awaitsUpload(highWatermark, nowMs))
                         && roll();
         int count =
                 Retention.segmentsToDelete(
@@ -116,14 +118,23 @@ final class LogTrim {
 
     private boolean freesSpaceWhenRolled() {
         long activeBytes = state.active().sizeBytes();
-        // DeleteRecords has emptied the log, and no append will roll the segment.
-        boolean isEmptied = state.logStartOffset() == state.endOffset() && activeBytes > 0;
+
         // Offset commits continue on a full disk, and compaction never reads the active segment.
         boolean isGrowingState =
                 state.config().isCompacted()
                         && activeBytes >= state.disk.volume().space().stateSegmentBytes()
                         && PartitionName.isOfStateTopic(state.directory);
-        return isEmptied || isGrowingState;
+        return isEmptied() || isGrowingState;
+    }
+
+    /** The start offset has reached the end, and no append may come to roll the segment. */
+    private boolean isEmptied() {
+        return state.logStartOffset() == state.endOffset() && state.active().sizeBytes() > 0;
+    }
+
+    /** The file of finished records must not wait for {@code retention.max.ms}. */
+    private boolean isReleased() {
+        return state.config().hold() != null && isEmptied();
     }
 
     /**

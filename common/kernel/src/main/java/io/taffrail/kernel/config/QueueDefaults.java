@@ -1,9 +1,14 @@
 package io.taffrail.kernel.config;
 
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The group settings that a gateway stores with a group's first queue. */
 public final class QueueDefaults {
@@ -28,6 +33,23 @@ public final class QueueDefaults {
     /** All webhooks share it, so its dead letters do not contain their records. */
     public static String webhookDeadLetterTopic(MetadataImage image) {
         return deadLetterPrefix(image) + "webhooks";
+    }
+
+    /** The shared dead-letter topic for a queue or webhook. */
+    public static String deadLetterTopic(MetadataImage image, String group) {
+        return Webhook.Id.isGroup(group) ? webhookDeadLetterTopic(image) : deadLetterTopic(image);
+    }
+
+    /** The existing topics that a redrive reads: the group's own, and the shared one. */
+    public static List<TopicImage> redrivenTopics(MetadataImage image, String group) {
+        String own =
+                ShareConfigs.value(
+                        EffectiveConfigs.ofCluster(image), group, ShareConfigs.DEAD_LETTER_TOPIC);
+        return Stream.of(own, deadLetterTopic(image, group))
+                .distinct()
+                .map(image::topic)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private static String deadLetterPrefix(MetadataImage image) {

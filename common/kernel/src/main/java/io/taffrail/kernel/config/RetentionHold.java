@@ -15,7 +15,7 @@ import java.util.List;
 public record RetentionHold(List<String> groups, long retentionMs, long maxMs) {
 
     /** The default of {@code retention.max.ms}: {@link #DEFAULT_EXTRA_MS} beyond the retention. */
-    static final long DEFAULT_MAX = -2;
+    public static final long DEFAULT_MAX = -2;
 
     private static final long DEFAULT_EXTRA_MS = 30 * 86_400_000L;
 
@@ -75,9 +75,15 @@ public record RetentionHold(List<String> groups, long retentionMs, long maxMs) {
 
     /** The command that adds the group, quoted for a shell. */
     public static String command(String topic, String group) {
-        String word =
-                group.matches("[\\w.:@/-]+") ? group : "'" + group.replace("'", "'\\''") + "'";
-        return "taffrail topic alter %s --keep-for %s".formatted(topic, word);
+        return "taffrail topic alter %s --keep-for %s".formatted(topic, quoted(group));
+    }
+
+    public static String removalCommand(String topic, String group) {
+        return "taffrail topic alter %s --stop-keeping-for %s".formatted(topic, quoted(group));
+    }
+
+    private static String quoted(String group) {
+        return group.matches("[\\w.:@/-]+") ? group : "'" + group.replace("'", "'\\''") + "'";
     }
 
     public boolean holds(String group) {

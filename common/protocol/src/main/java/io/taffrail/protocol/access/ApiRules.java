@@ -185,6 +185,7 @@ final class ApiRules {
         rules.put(ApiCatalog.GATEWAY_NOTICES, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.QUEUE_COMMAND, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.QUEUE_STATE, clusterOrClose(CLUSTER_ACTION));
+        rules.put(ApiCatalog.HELD_RECORDS, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.REPORT_REPLICAS, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.CHANGE_TIERS, clusterOrClose(CLUSTER_ACTION));
 

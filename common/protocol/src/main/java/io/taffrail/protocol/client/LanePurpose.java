@@ -49,6 +49,8 @@ public enum LanePurpose {
 
     /** Dead letters, which must not delay state changes. */
     DEAD_LETTER,
+    /** The positions and dead letters of the groups for which retention waits. */
+    RETENTION,
 
     /**
      * Checks that a partition is in a transaction, which may wait for the previous transaction to

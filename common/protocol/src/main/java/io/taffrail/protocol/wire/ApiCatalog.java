@@ -79,6 +79,9 @@ public final class ApiCatalog {
     /** A broker's problems with object storage. */
     public static final short BROKER_TIERING = 20_017;
 
+    /** The records that a broker keeps for the groups in {@code retention.groups}. */
+    public static final short HELD_RECORDS = 20_018;
+
     /** Settles, describes, resets or redrives the records of a share group. */
     public static final short QUEUE_COMMAND = 20_020;
 
@@ -193,6 +196,7 @@ public final class ApiCatalog {
                 "BrokerTiering",
                 BrokerTieringRequest.class,
                 BrokerTieringResponse.class);
+        add(apis, HELD_RECORDS, "HeldRecords", HeldRecordsRequest.class, HeldRecordsResponse.class);
         add(apis, STRAY_LOGS, "StrayLogs", StrayLogsRequest.class, StrayLogsResponse.class);
         add(
                 apis,

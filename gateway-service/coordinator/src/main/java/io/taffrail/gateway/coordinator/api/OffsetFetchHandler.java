@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -106,7 +107,8 @@ final class OffsetFetchHandler implements ApiHandler {
                         case CallResult.Success<List<Found>> given when requested == null ->
                                 response.setTopics(all(given.value(), byId, isStable));
                         case CallResult.Success<List<Found>> given ->
-                                given.value()
+                                given.value().stream()
+                                        .filter(found -> !byId || !isOfEarlierTopic(found))
                                         .forEach(found ->
                                                 fill(
                                                         results.get(found.partition()),
@@ -146,6 +148,15 @@ final class OffsetFetchHandler implements ApiHandler {
             }
         }
         return requested;
+    }
+
+    /**
+     * The coordinator deletes such an offset a moment after this gateway learns of the new topic.
+     */
+    private boolean isOfEarlierTopic(Found found) {
+        return found.offset() instanceof CommittedOffset offset
+                && offset.topicId() instanceof UUID id
+                && image.get().topic(id) == null;
     }
 
     private @Nullable String name(OffsetFetchRequestTopics topic) {

@@ -20,6 +20,8 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -155,6 +157,27 @@ class GroupOffsetsTest {
         assertThat(fetch("g", BILLS).getFirst().offset()).isNotNull();
         shard.advance(4 * DAY_MS);
         assertThat(shard.ask(new ListGroups()).value()).isEmpty();
+    }
+
+    @Test
+    void offsetsDoNotExpireWhileTheirTopicNamesTheGroup() {
+        shard.metadata(
+                MetadataImage.EMPTY.evolve(
+                        new MetadataEvent.ConfigChanged(
+                                ConfigResource.topic("orders"), "retention.groups", "g"),
+                        1));
+        commit("g", ORDERS, 1, "");
+        commit("g", BILLS, 2, "");
+        commit("other", ORDERS, 3, "");
+
+        shard.advance(8 * DAY_MS);
+
+        assertThat(fetch("g", ORDERS).getFirst().offset()).isNotNull();
+        assertThat(fetch("g", BILLS).getFirst().offset()).isNull();
+        assertThat(fetch("other", ORDERS).getFirst().offset()).isNull();
+        shard.metadata(MetadataImage.EMPTY);
+        shard.advance(DAY_MS);
+        assertThat(fetch("g", ORDERS).getFirst().offset()).isNull();
     }
 
     @Test

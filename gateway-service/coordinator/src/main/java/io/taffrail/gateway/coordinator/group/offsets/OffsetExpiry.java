@@ -8,6 +8,7 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
+import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Deletes unused offsets: those of deleted topics, and those of groups that have been empty for
  * {@code offsets.retention.minutes} (KIP-211). A group with members keeps the offsets of its
- * subscribed topics, however old.
+ * subscribed topics, however old. So does a group that the topic names in {@code retention.groups}.
  */
 public final class OffsetExpiry {
 
@@ -51,7 +52,9 @@ public final class OffsetExpiry {
             return;
         }
         for (TopicPartition partition : expiredPartitions(group, membership, turn.nowMs())) {
-            turn.write(new OffsetCommitted(group.id(), partition, null));
+            if (!RetentionHold.names(turn.image(), partition.topic(), group.id())) {
+                turn.write(new OffsetCommitted(group.id(), partition, null));
+            }
         }
         if (membership != null
                 && !membership.hasMembers()

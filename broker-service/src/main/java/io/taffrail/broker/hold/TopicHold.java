@@ -1,0 +1,307 @@
+package io.taffrail.broker.hold;
+
+import io.taffrail.broker.partition.ExpiredRecords;
+import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionId;
+import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.broker.queue.Queues;
+import io.taffrail.kernel.config.QueueDefaults;
+import io.taffrail.kernel.config.RetentionHold;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.wire.HeldRecordsResponse.Cause;
+import io.taffrail.protocol.wire.HeldRecordsResponse.Held;
+import io.taffrail.protocol.wire.QueueKey;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the expired records of one topic that all its named groups have finished. One check runs
+ * at a time, and each step begins when the previous one has ended.
+ *
+ * <p>A rejected record is in its queue until its dead letter is written, so queues are read before
+ * dead letters. Committed offsets are read last, because nothing reports that one has moved back.
+ */
+final class TopicHold {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TopicHold.class);
+
+    /** Their states share a connection with the acknowledgements of workers. */
+    private static final int QUEUES_AT_ONCE = 64;
+
+    /**
+     * One partition in one check.
+     *
+     * @param positions by group; empty if the check does not need them
+     */
+    private record Candidate(ExpiredRecords expired, Map<String, GroupPosition> positions) {
+        PartitionId id() {
+            return expired.partition().id();
+        }
+
+        GroupPosition of(String group) {
+            return Objects.requireNonNull(positions.get(group));
+        }
+    }
+
+    private record ScanKey(String group, PartitionId letters) {}
+
+    final RetentionHold hold;
+    private final UUID topicId;
+    private final Queues queues;
+    private final HoldSources sources;
+    private final Executor worker;
+    private final Map<PartitionId, List<Held>> held = new ConcurrentHashMap<>();
+
+    /** The partitions in which every group had a position. */
+    private final Set<PartitionId> located = ConcurrentHashMap.newKeySet();
+
+    /** They had committed offsets at the last check, which a queue's group cannot have. */
+    private final Set<String> consumerGroups = ConcurrentHashMap.newKeySet();
+
+    private final Map<ScanKey, DeadLetterScan> scans = new HashMap<>();
+
+    TopicHold(
+            UUID topicId, RetentionHold hold, Queues queues, HoldSources sources, Executor worker) {
+        this.topicId = topicId;
+        this.hold = hold;
+        this.queues = queues;
+        this.sources = sources;
+        this.worker = worker;
+    }
+
+    /** The sum for each group over the selected partitions. Thread-safe. */
+    Collection<Held> held(Predicate<PartitionId> isSelected) {
+        Map<String, Held> sums = new TreeMap<>();
+        held.forEach((id, ofGroups) -> {
+            if (isSelected.test(id)) {
+                ofGroups.forEach(each -> sums.merge(each.group(), each, Held::plus));
+            }
+        });
+        return sums.values();
+    }
+
+    CompletableFuture<Void> check(List<Partition> led, long producerExpirationMs) {
+        var found = led.stream().map(each -> ExpiredRecords.of(each, hold)).toList();
+        return all(found.stream())
+                .exceptionally(_ -> null)
+                .thenComposeAsync(
+                        _ -> {
+                            List<Candidate> candidates =
+                                    found.stream()
+                                            .filter(each -> !each.isCompletedExceptionally())
+                                            .map(each -> candidate(each.join()))
+                                            .toList();
+                            held.keySet()
+                                    .retainAll(
+                                            candidates.stream()
+                                                    .map(Candidate::id)
+                                                    .collect(Collectors.toSet()));
+                            return locate(candidates)
+                                    .thenCompose(_ ->
+                                            all(
+                                                    candidates.stream()
+                                                            .map(each ->
+                                                                    CompletableFuture.runAsync(
+                                                                            () ->
+                                                                                    finish(
+                                                                                            each,
+                                                                                            producerExpirationMs),
+                                                                            each.expired
+                                                                                            .partition()
+                                                                                            .loop()
+                                                                                    ::execute))));
+                        },
+                        worker);
+    }
+
+    /** A misspelled group is reported before any record expires. */
+    private Candidate candidate(ExpiredRecords expired) {
+        Map<String, GroupPosition> positions = new LinkedHashMap<>();
+        if (!expired.isEmpty()
+                || !(expired.isLogEmpty() || located.contains(expired.partition().id()))) {
+            hold.groups().forEach(group -> positions.put(group, new GroupPosition()));
+        }
+        return new Candidate(expired, positions);
+    }
+
+    private CompletableFuture<Void> locate(List<Candidate> candidates) {
+        List<Candidate> asked =
+                candidates.stream().filter(each -> !each.positions.isEmpty()).toList();
+        if (asked.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Map<Integer, Long> logStarts = new HashMap<>();
+        candidates.forEach(
+                each -> logStarts.put(each.id().partition(), each.expired.startOffset()));
+        return forGroups(asked, group -> readQueues(group, asked))
+                .thenCompose(_ -> sources.currentImage())
+                .thenComposeAsync(
+                        image ->
+                                forGroups(
+                                                asked,
+                                                group ->
+                                                        readDeadLetters(
+                                                                image, group, asked, logStarts))
+                                        .thenCompose(_ ->
+                                                forGroups(
+                                                        asked,
+                                                        group -> readCommits(image, group, asked))),
+                        worker)
+                .exceptionally(failure -> {
+                    hold.groups().forEach(group -> onFailure(group, asked, failure));
+                    return null;
+                });
+    }
+
+    private CompletableFuture<Void> forGroups(
+            List<Candidate> asked, Function<String, CompletableFuture<Void>> step) {
+        return all(
+                hold.groups().stream()
+                        .map(group ->
+                                step.apply(group)
+                                        .exceptionally(
+                                                failure -> onFailure(group, asked, failure))));
+    }
+
+    private @Nullable Void onFailure(String group, List<Candidate> affected, Throwable failure) {
+        LOG.debug("the position of group {} in topic {} is unknown", group, topicId, failure);
+        affected.forEach(each -> each.of(group).onFailure());
+        return null;
+    }
+
+    private CompletableFuture<Void> readQueues(String group, List<Candidate> asked) {
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (int from = 0;
+                from < asked.size() && !consumerGroups.contains(group);
+                from += QUEUES_AT_ONCE) {
+            List<Candidate> some =
+                    asked.subList(from, Math.min(asked.size(), from + QUEUES_AT_ONCE));
+            done = done.thenCompose(_ -> all(some.stream().map(each -> readQueue(group, each))));
+        }
+        return done;
+    }
+
+    private CompletableFuture<Void> readQueue(String group, Candidate candidate) {
+        return queues.storedStart(new QueueKey(group, topicId, candidate.id().partition()))
+                .thenAccept(start -> start.ifPresent(candidate.of(group)::onQueue))
+                .exceptionally(failure -> onFailure(group, List.of(candidate), failure));
+    }
+
+    private CompletableFuture<Void> readDeadLetters(
+            MetadataImage image,
+            String group,
+            List<Candidate> asked,
+            Map<Integer, Long> logStarts) {
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        TopicImage topic = image.topic(topicId);
+        if (topic == null
+                || asked.stream()
+                        .noneMatch(each -> each.of(group).isQueue() && !each.expired.isEmpty())) {
+            return done;
+        }
+        scans.keySet().removeIf(key -> image.topic(key.letters.topicId()) == null);
+        for (TopicImage letters : QueueDefaults.redrivenTopics(image, group)) {
+            for (PartitionImage partition : letters.partitions()) {
+                var id = new PartitionId(letters.name(), letters.id(), partition.partition());
+                DeadLetterScan scan =
+                        scans.computeIfAbsent(
+                                new ScanKey(group, id),
+                                _ -> new DeadLetterScan(sources, worker, group, id));
+                done =
+                        done.thenCompose(_ -> scan.run(image, topic, logStarts))
+                                .thenAccept(offsets -> onDeadLetters(group, asked, offsets));
+            }
+        }
+        return done;
+    }
+
+    private static void onDeadLetters(
+            String group, List<Candidate> asked, Map<Integer, Long> offsets) {
+        for (Candidate each : asked) {
+            if (offsets.get(each.id().partition()) instanceof Long offset) {
+                each.of(group).onDeadLetter(offset);
+            }
+        }
+    }
+
+    private CompletableFuture<Void> readCommits(
+            MetadataImage image, String group, List<Candidate> asked) {
+        List<Integer> numbers = asked.stream().map(each -> each.id().partition()).toList();
+        return sources.commits(group, topicId, numbers)
+                .thenAccept(commits -> {
+                    if (commits.isEmpty()) {
+                        consumerGroups.remove(group);
+                    } else {
+                        consumerGroups.add(group);
+                    }
+                    for (Candidate each : asked) {
+                        int number = each.id().partition();
+                        if (commits.get(number) instanceof HoldSources.Commit commit
+                                && each.expired.partition().view() instanceof PartitionView view) {
+                            each.of(group)
+                                    .onCommit(
+                                            commit,
+                                            view.log().leaderEpochs(),
+                                            view.log().endOffset(),
+                                            image.recovery().uncleanEpoch(topicId, number));
+                        }
+                    }
+                });
+    }
+
+    /** Runs on the partition's loop, where no queue can change before the deletion. */
+    private void finish(Candidate candidate, long producerExpirationMs) {
+        held.put(
+                candidate.id(),
+                hold.groups().stream().map(group -> heldBy(group, candidate)).toList());
+        Collection<GroupPosition> positions = candidate.positions.values();
+        if (positions.isEmpty()) {
+            return;
+        }
+        if (positions.stream().allMatch(GroupPosition::isKnown)) {
+            located.add(candidate.id());
+        } else {
+            located.remove(candidate.id());
+        }
+        if (positions.stream().noneMatch(GroupPosition::isOutdated)) {
+            candidate.expired.deleteBefore(
+                    positions.stream().mapToLong(GroupPosition::offset).min().orElseThrow(),
+                    producerExpirationMs);
+        }
+    }
+
+    private Held heldBy(String group, Candidate candidate) {
+        return candidate.positions.get(group) instanceof GroupPosition position
+                ? new Held(
+                        topicId,
+                        group,
+                        position.cause(),
+                        1,
+                        candidate.expired.countFrom(position.offset()),
+                        candidate.expired.bytesFrom(position.offset()))
+                : new Held(topicId, group, Cause.POSITION, 1, 0, 0);
+    }
+
+    private static CompletableFuture<Void> all(Stream<? extends CompletableFuture<?>> futures) {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
+    }
+}
