@@ -68,10 +68,15 @@ export const readQueues = async (signal: AbortSignal): Promise<Queue[]> =>
 export const readQueue = (queue: Queue, signal: AbortSignal): Promise<QueueDetails> => getJson(pathOf(queue), signal);
 
 /** The same request changes an existing queue. Its plan tells the two apart. */
-export const createQueue = (topic: string, group: string, configs: Record<string, string>): Change => ({
+export const createQueue = (
+  topic: string,
+  group: string,
+  configs: Record<string, string>,
+  keepsUnread: boolean,
+): Change => ({
   method: "PUT",
   path: pathOf({ topic, group }),
-  body: { configs },
+  body: { configs, ...(keepsUnread && { keep_unread: true }) },
   isPlanned: true,
 });
 

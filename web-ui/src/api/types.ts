@@ -285,6 +285,15 @@ export interface TopicDetail extends Topic {
   groupsComplete?: boolean;
   /** The operations that the user may perform on it. Omitted by older gateways. */
   allowed?: string[];
+  /** The groups for which retention waits, if the topic names any. */
+  hold?: Maybe<{ maxMs: number; holders: Holder[] }>;
+}
+
+export interface Holder {
+  group: string;
+  state: "position" | "dead_letter" | "no_position" | "unknown" | "not_checked" | "inactive";
+  records: Maybe<string>;
+  bytes: Maybe<number>;
 }
 
 export interface GroupRow {

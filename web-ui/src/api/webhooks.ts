@@ -64,10 +64,15 @@ export const readAttempts = async (webhook: Named, signal: AbortSignal): Promise
 export type CreatedWebhook = Webhook & { secret: string };
 
 /** The same request changes an existing webhook. Its plan tells the two apart. */
-export const createWebhook = (webhook: Named, url: string, configs: Record<string, string>): Change => ({
+export const createWebhook = (
+  webhook: Named,
+  url: string,
+  configs: Record<string, string>,
+  keepsUnread: boolean,
+): Change => ({
   method: "PUT",
   path: pathOf(webhook),
-  body: { url, configs },
+  body: { url, configs, ...(keepsUnread && { keep_unread: true }) },
   isPlanned: true,
 });
 

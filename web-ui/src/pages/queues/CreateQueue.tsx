@@ -18,19 +18,25 @@ export function CreateQueue({
   const [topic, setTopic] = useState("");
   const [typedGroup, setGroup] = useState("");
   const group = typedGroup.trim();
-  const { configs, fields } = useQueueSettings("share.ordering=key", "They apply to all queues of the group.");
+  const { configs, keepsUnread, fields } = useQueueSettings(
+    "share.ordering=key",
+    "They apply to all queues of the group.",
+  );
   return (
     <Confirm
       title="Create a queue"
       onClose={onClose}
       action="Create queue"
-      change={topic !== "" && group !== "" && configs !== null ? createQueue(topic, group, configs) : null}
+      change={topic !== "" && group !== "" && configs !== null ? createQueue(topic, group, configs, keepsUnread) : null}
       mismatch={({ targets: [queue] }) =>
         queue?.exists === true
           ? alreadyExists(`Group ${group} already has a queue on ${topic}. Use another group.`)
           : null
       }
-      command={taffrail("queue create", [topic, group], { "-c": settingPairs(configs ?? {}) })}
+      command={taffrail("queue create", [topic, group], {
+        "-c": settingPairs(configs ?? {}),
+        "--keep-unread": keepsUnread,
+      })}
       onDone={() => onDone(topic, group)}
     >
       <TopicField hint="The topic whose records the workers process" value={topic} onChange={setTopic} />

@@ -2,6 +2,11 @@ import { type ReactNode, useState } from "react";
 import { Field, Select } from "../../design/Controls";
 import { readSettings } from "../topics/settingLines";
 
+const RETENTIONS = [
+  { value: "expire", name: "Expire with the topic's retention" },
+  { value: "keep", name: "Are kept until they are finished" },
+];
+
 const STARTS = [
   { value: "earliest", name: "The earliest record" },
   { value: "latest", name: "The next new record" },
@@ -16,17 +21,25 @@ const STARTS = [
 export function useQueueSettings(
   example: string,
   hint: string,
-): { configs: Record<string, string> | null; fields: ReactNode } {
+): { configs: Record<string, string> | null; keepsUnread: boolean; fields: ReactNode } {
   const [start, setStart] = useState("earliest");
+  const [retention, setRetention] = useState("expire");
   const [lines, setLines] = useState("");
   const { settings, problem } = readSettings(lines);
   return {
     configs:
       problem === null ? { ...(start === "earliest" ? {} : { "share.auto.offset.reset": start }), ...settings } : null,
+    keepsUnread: retention === "keep",
     fields: (
       <>
         <Field label="Start at">
           <Select label="Start at" value={start} options={STARTS} onChange={setStart} />
+        </Field>
+        <Field
+          label="Unread records"
+          hint="Keeping them requires permission to alter the topic. Its retention.max.ms limits the time"
+        >
+          <Select label="Unread records" value={retention} options={RETENTIONS} onChange={setRetention} />
         </Field>
         <Field label="Settings" hint={problem ?? `Optional, one per line. ${hint}`}>
           <textarea

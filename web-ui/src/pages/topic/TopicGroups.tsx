@@ -7,6 +7,7 @@ import { compareLong, grouped } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import { GroupsNotMeasured } from "../groups/GroupsNotMeasured";
 import { groupSignal, groupStateWords } from "../groups/groupState";
+import { HeldRecords } from "./HeldRecords";
 import { useTopic } from "./TopicPage";
 import { NoneVisible } from "../../design/NoneVisible";
 
@@ -53,26 +54,29 @@ export function TopicGroups() {
     .map(([name, group]) => ({ name, ...group }))
     .toSorted((left, right) => compareLong(right.lagRecords, left.lagRecords));
   return (
-    <Panel flush>
-      {topic.offline > 0 ? (
-        <Notice>Groups that read only offline partitions are not listed.</Notice>
-      ) : (
-        topic.groupsComplete === false && <GroupsNotMeasured />
-      )}
-      <Table
-        label={`Groups that read ${topic.name}`}
-        columns={COLUMNS}
-        count={rows.length}
-        rowAt={(index) => rows[index]}
-        empty={
-          <NoneVisible
-            things="consumer groups"
-            title={topic.groupsComplete === false ? "No consumer groups found" : "No consumer groups"}
-          >
-            Groups are listed here once they commit an offset for this topic.
-          </NoneVisible>
-        }
-      />
-    </Panel>
+    <>
+      {topic.hold != null && <HeldRecords {...topic.hold} />}
+      <Panel flush>
+        {topic.offline > 0 ? (
+          <Notice>Groups that read only offline partitions are not listed.</Notice>
+        ) : (
+          topic.groupsComplete === false && <GroupsNotMeasured />
+        )}
+        <Table
+          label={`Groups that read ${topic.name}`}
+          columns={COLUMNS}
+          count={rows.length}
+          rowAt={(index) => rows[index]}
+          empty={
+            <NoneVisible
+              things="consumer groups"
+              title={topic.groupsComplete === false ? "No consumer groups found" : "No consumer groups"}
+            >
+              Groups are listed here once they commit an offset for this topic.
+            </NoneVisible>
+          }
+        />
+      </Panel>
+    </>
   );
 }

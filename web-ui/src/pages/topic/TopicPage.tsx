@@ -19,6 +19,7 @@ import { useSession } from "../../session/session";
 import { topicSignal } from "../topics/topicSignal";
 import { AddPartitions } from "./AddPartitions";
 import { compactionOf, compactionWords, dirtyShare } from "./compaction";
+import { heldSummary, holdsEverything } from "./holders";
 import { kept } from "./kept";
 import { mirrorLag, mirrorSignal } from "./mirror";
 import { PendingCount } from "./PendingCount";
@@ -145,6 +146,17 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
           {about.remoteBytes != null && (
             <Fact name="Remote size" title="In object storage, including uploaded records that are still local">
               {bytes(about.remoteBytes)}
+            </Fact>
+          )}
+          {about.hold != null && about.hold.holders.length > 0 && (
+            <Fact name="Held beyond retention">
+              <Link to="/topics/$topic/groups" params={{ topic: name }}>
+                {about.hold.holders.some(holdsEverything) ? (
+                  <Status signal="warn">{heldSummary(about.hold.holders)}</Status>
+                ) : (
+                  heldSummary(about.hold.holders)
+                )}
+              </Link>
             </Fact>
           )}
           <Fact name="Under-replicated">{about.underReplicated}</Fact>

@@ -10,6 +10,8 @@ export const COMMON_SETTINGS: ReadonlyMap<string, string> = new Map([
 
 const DESCRIPTIONS: ReadonlyMap<string, string> = new Map([
   ...COMMON_SETTINGS,
+  ["retention.groups", "Groups whose unfinished records are kept longer"],
+  ["retention.max.ms", "How long unfinished records are kept; -1 is forever"],
   ["remote.storage.enable", "Whether records are uploaded to object storage"],
   ["local.retention.ms", "How long uploaded records stay on the disks"],
   ["local.retention.bytes", "Size of each partition that stays on the disks"],

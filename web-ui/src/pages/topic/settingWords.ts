@@ -9,6 +9,7 @@ const AS_RETENTION = "-2";
 /** Formats a setting's raw number by the unit in its name's suffix: 604800000 for retention.ms is "7 d". */
 export function inWords(name: string, value: string): string {
   if (value === AS_RETENTION && name.includes("local.")) return `the value of ${name.replace("local.", "")}`;
+  if (value === "-2" && name === "retention.max.ms") return "30 d more than retention.ms";
   if (!/^-?\d+$/.test(value)) return "";
   if (BigInt(value) >= NEVER_FROM) return name.endsWith(".ms") || name.includes("flush") ? "never" : "unlimited";
   const number = Number(value);

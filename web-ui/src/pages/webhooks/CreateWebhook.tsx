@@ -13,7 +13,10 @@ export function CreateWebhook({ onClose, onDone }: { onClose: () => void; onDone
   const [topic, setTopic] = useState("");
   const [name, setName] = useState("");
   const [url, setUrl] = useState("");
-  const { configs, fields } = useQueueSettings("share.delivery.count.limit=5", "They apply to the webhook's queue.");
+  const { configs, keepsUnread, fields } = useQueueSettings(
+    "share.delivery.count.limit=5",
+    "They apply to the webhook's queue.",
+  );
   return (
     <Confirm
       title="Create a webhook"
@@ -21,7 +24,7 @@ export function CreateWebhook({ onClose, onDone }: { onClose: () => void; onDone
       action="Create webhook"
       change={
         topic !== "" && name !== "" && url !== "" && configs !== null
-          ? createWebhook({ topic, name }, url, configs)
+          ? createWebhook({ topic, name }, url, configs, keepsUnread)
           : null
       }
       mismatch={({ targets: [webhook] }) =>
@@ -29,7 +32,10 @@ export function CreateWebhook({ onClose, onDone }: { onClose: () => void; onDone
           ? null
           : alreadyExists(`Topic ${topic} already has a webhook named ${name}. Use another name.`)
       }
-      command={taffrail("webhook set", [topic, name, url], { "-c": settingPairs(configs ?? {}) })}
+      command={taffrail("webhook set", [topic, name, url], {
+        "-c": settingPairs(configs ?? {}),
+        "--keep-unread": keepsUnread,
+      })}
       onDone={(webhook) => onDone(webhook as CreatedWebhook)}
     >
       <TopicField hint="Each of its records is sent with a signed POST request" value={topic} onChange={setTopic} />

@@ -138,6 +138,7 @@ components:
         topic: {type: string}
         group: {type: string}
         paused: {type: boolean}
+        keep_unread: {type: boolean, description: Whether the topic names the group in retention.groups.}
         has_dead_letter_topic: {type: boolean, description: 'If false, rejected and exhausted records are discarded.'}
         problem: {type: [string, 'null'], description: The first problem of any partition.}
         warning: {type: string, description: 'Why the dead letters should be configured again. Not in lists.'}
@@ -175,6 +176,7 @@ components:
       type: object
       description: A null value restores the default.
       properties:
+        keep_unread: {type: boolean, description: 'Whether retention by time waits for it. Requires ALTER_CONFIGS on the topic. If omitted, nothing changes.'}
         configs: {type: object, additionalProperties: {type: [string, integer, boolean, 'null']}}
     WorkQueueReceive:
       type: object

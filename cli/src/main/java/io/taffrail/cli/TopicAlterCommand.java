@@ -71,6 +71,8 @@ final class TopicAlterCommand implements Callable<Integer> {
             description = "Reset a setting to its default. Repeatable.")
     private List<String> unset = new ArrayList<>();
 
+    @Mixin private KeptGroups kept = new KeptGroups();
+
     @Mixin private DryRunOptions planned = new DryRunOptions();
 
     /**
@@ -80,10 +82,16 @@ final class TopicAlterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws ExecutionException, InterruptedException {
-        if (partitions == null && configs.isEmpty() && unset.isEmpty()) {
+        if (partitions == null && configs.isEmpty() && unset.isEmpty() && kept.isEmpty()) {
             throw new CommandFailure(
                     "Nothing to change. Specify --partitions N, --config NAME=VALUE or"
                             + " --unset NAME.");
+        }
+        if (!kept.isEmpty()
+                && (configs.containsKey(KeptGroups.SETTING)
+                        || unset.contains(KeptGroups.SETTING))) {
+            throw new CommandFailure(
+                    "--keep-for and --stop-keeping-for change retention.groups. Do not also set or unset it.");
         }
         configs = Units.settings(configs);
         try (Admin admin = cluster.admin()) {
@@ -150,6 +158,10 @@ final class TopicAlterCommand implements Callable<Integer> {
         configs.forEach((name, value) ->
                 changes.add(new Change(name, value(topic, settings, name), value)));
         unset.forEach(name -> changes.add(new Change(name, value(topic, settings, name), null)));
+        if (!kept.isEmpty()) {
+            String before = value(topic, settings, KeptGroups.SETTING);
+            changes.add(new Change(KeptGroups.SETTING, before, kept.applyTo(before)));
+        }
         return changes;
     }
 
@@ -181,6 +193,9 @@ final class TopicAlterCommand implements Callable<Integer> {
                 operations.add(
                         new AlterConfigOp(
                                 new ConfigEntry(name, null), AlterConfigOp.OpType.DELETE)));
+        if (!kept.isEmpty()) {
+            operations.add(kept.operation());
+        }
         if (!operations.isEmpty()) {
             try {
                 Futures.get(

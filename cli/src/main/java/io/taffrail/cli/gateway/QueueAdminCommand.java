@@ -109,12 +109,11 @@ public final class QueueAdminCommand {
             mixinStandardHelpOptions = true)
     int create(@Mixin Target target, @Mixin QueueSettings settings, @Mixin DryRunOptions planned)
             throws InterruptedException {
-        Map<String, String> configs = settings.configs();
-        Object body = Map.of("configs", configs);
+        Object body = settings.body();
         if (!target.cluster.gateway().isReadable(target.path())) {
             return change(target, planned, "PUT", body, "create", "created");
         }
-        return configs.isEmpty()
+        return settings.isEmpty()
                 ? change(target, planned, "PUT", body, "keep the existing", "kept the existing")
                 : change(
                         target, planned, "PUT", body, "alter the existing", "altered the existing");

@@ -26,7 +26,24 @@ final class QueueSettings {
             description = "Where a new queue starts. It sets " + START + ".")
     private @Nullable String from;
 
-    Map<String, String> configs() {
+    @Option(
+            names = "--keep-unread",
+            description =
+                    "Keep unfinished records beyond the topic's retention.ms. It requires permission to alter the topic's settings.")
+    private boolean keepsUnread;
+
+    boolean isEmpty() {
+        return !keepsUnread && configs().isEmpty();
+    }
+
+    /** The fields of the request. Earlier releases reject {@code keep_unread}. */
+    Map<String, Object> body() {
+        return keepsUnread
+                ? Map.of("configs", configs(), "keep_unread", true)
+                : Map.of("configs", configs());
+    }
+
+    private Map<String, String> configs() {
         Map<String, String> settings = Units.settings(configs);
         if (from != null && settings.put(START, start(from)) != null) {
             throw new CommandFailure("--from sets " + START + ". Specify only one of them.");

@@ -100,7 +100,7 @@ public final class WebhookCommand {
             throws InterruptedException {
         Map<String, @Nullable Object> body = secret.body();
         body.put("url", url);
-        body.put("configs", settings.configs());
+        body.putAll(settings.body());
         if (concurrency != null) {
             body.put("concurrency", concurrency);
         }

@@ -12,6 +12,7 @@ import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.Protections;
+import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TierConfigs;
@@ -210,6 +211,7 @@ public final class RestorePlan {
             keepInherited(topic, replicas, settings);
             keepTiering(topic, name, settings);
             isExpiring = noteRetention(topic, name, nowMs);
+            noteHold(topic, name);
         }
         if (options.isWholeCluster()) {
             settings.put(
@@ -297,6 +299,15 @@ public final class RestorePlan {
 
     private long number(Topic topic, String name) {
         return Long.parseLong(effective(topic, name));
+    }
+
+    private void noteHold(Topic topic, String name) {
+        List<String> groups = RetentionHold.parse(effective(topic, TopicConfigs.RETENTION_GROUPS));
+        if (!groups.isEmpty()) {
+            notes.add(
+                    "Topic %s keeps the records that these groups have not finished beyond its retention.ms, up to its retention.max.ms: %s. A group whose position is not restored holds all records."
+                            .formatted(name, Names.listed(groups)));
+        }
     }
 
     /** Returns whether retention would delete records of the topic before the pause ends. */

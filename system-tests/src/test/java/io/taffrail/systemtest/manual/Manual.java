@@ -37,6 +37,7 @@ public enum Manual {
             "guides/command-line.md",
             "guides/csv.md",
             "guides/receive-webhooks.md",
+            "guides/keep-unread-records.md",
             "guides/sql.md",
             "guides/operations.md",
             "guides/troubleshooting.md"),

@@ -285,7 +285,9 @@ public final class MembersController {
                                 ConfigResource.ALL_BROKERS,
                                 List.of(
                                         new ConfigChange(
-                                                RebalanceConfigs.MEMBERS, member.encode(), true))),
+                                                RebalanceConfigs.MEMBERS,
+                                                member.encode(),
+                                                ConfigChange.Edit.APPEND))),
                 image -> JoinedNode.all(image).contains(member));
     }
 

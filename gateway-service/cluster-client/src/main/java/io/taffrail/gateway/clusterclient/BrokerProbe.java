@@ -6,6 +6,7 @@ import io.taffrail.protocol.wire.BrokerStats;
 import io.taffrail.protocol.wire.BrokerTieringResponse;
 import io.taffrail.protocol.wire.DiskActivitiesResponse;
 import io.taffrail.protocol.wire.GatewayNoticesResponse;
+import io.taffrail.protocol.wire.HeldRecordsResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
 import io.taffrail.protocol.wire.RejectedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
@@ -56,6 +57,9 @@ public interface BrokerProbe {
 
     /** What has used the broker's disks. Older brokers do not support this request. */
     CompletableFuture<CallResult<DiskActivitiesResponse>> diskActivities(int brokerId);
+
+    /** What the groups in {@code retention.groups} hold in the partitions that the broker leads. */
+    CompletableFuture<CallResult<HeldRecordsResponse>> heldRecords(int brokerId);
 
     /** Queries a gateway in the same way. Requires level 10. */
     CompletableFuture<CallResult<GatewayNoticesResponse>> notices(int gatewayId);

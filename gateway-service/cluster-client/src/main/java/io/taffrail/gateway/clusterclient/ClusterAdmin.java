@@ -62,15 +62,18 @@ public interface ClusterAdmin {
             Map<Integer, List<Integer>> assignments,
             Map<String, String> configs) {}
 
-    /**
-     * One setting to change; a null value restores its default.
-     *
-     * @param isAppended whether the value is appended to a list, atomically
-     */
-    record ConfigChange(String name, @Nullable String value, boolean isAppended) {
+    /** One setting to change; a null value restores its default. */
+    record ConfigChange(String name, @Nullable String value, Edit edit) {
+
+        /** The value replaces the setting, or is added to or removed from a list atomically. */
+        public enum Edit {
+            SET,
+            APPEND,
+            SUBTRACT
+        }
 
         public ConfigChange(String name, @Nullable String value) {
-            this(name, value, false);
+            this(name, value, Edit.SET);
         }
     }
 

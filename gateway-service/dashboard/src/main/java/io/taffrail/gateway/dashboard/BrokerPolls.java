@@ -6,6 +6,8 @@ import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.dashboard.BrokerSample.TopicSample;
 import io.taffrail.gateway.dashboard.ClusterViews.Rates;
 import io.taffrail.kernel.config.TierConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -14,6 +16,7 @@ import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
 import io.taffrail.protocol.wire.BrokerTieringResponse;
+import io.taffrail.protocol.wire.HeldRecordsResponse;
 import io.taffrail.protocol.wire.RejectedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
@@ -44,6 +47,7 @@ final class BrokerPolls {
     private final Map<Integer, Integer> strays = new ConcurrentHashMap<>();
     private final Map<Integer, StatsWindow> stats = new ConcurrentHashMap<>();
     private final Map<Integer, DiskSample> disks = new ConcurrentHashMap<>();
+    private final Map<Integer, HeldRecordsResponse> held = new ConcurrentHashMap<>();
     private final Set<Integer> inFlight = ConcurrentHashMap.newKeySet();
 
     // Summed again only when a sample has changed.
@@ -69,6 +73,14 @@ final class BrokerPolls {
         stats.keySet().retainAll(brokers);
         disks.keySet().retainAll(brokers);
         tiering.keySet().retainAll(brokers);
+        // The setting implies brokers that support the request.
+        boolean hasHold =
+                image.configuredResources().stream()
+                        .anyMatch(each ->
+                                each.type() == ConfigResource.Type.TOPIC
+                                        && image.configs(each)
+                                                .containsKey(TopicConfigs.RETENTION_GROUPS));
+        held.keySet().retainAll(hasHold ? brokers : Set.of());
         // Either implies a broker that supports the request.
         boolean hasTieredTopic =
                 image.configuredResources().stream()
@@ -86,9 +98,28 @@ final class BrokerPolls {
                 } else {
                     disks.remove(id);
                 }
+                if (hasHold) {
+                    pollHeld(id);
+                }
                 poll(id);
             }
         }
+    }
+
+    private void pollHeld(int id) {
+        var _ =
+                probe.heldRecords(id)
+                        .thenAccept(response ->
+                                response.accept(
+                                        given -> held.put(id, given), _ -> held.remove(id)));
+    }
+
+    /** What the responding brokers keep for named groups. */
+    HeldRecords held() {
+        return new HeldRecords(
+                metadata.image(),
+                held.values().stream().flatMap(each -> each.held().stream()).toList(),
+                clock.nowMs());
     }
 
     private void pollTiering(int id) {

@@ -44,6 +44,7 @@ final class ClusterFindings {
      * @param compactions the compaction status of each broker
      * @param strays the number of stray logs on each broker
      * @param largestTopics a broker's largest topics that the caller may describe
+     * @param holders sentences about the groups that hold records on a broker
      */
     record Facts(
             ImageTally tally,
@@ -56,7 +57,8 @@ final class ClusterFindings {
             Map<Integer, List<RejectedWrites>> rejected,
             Map<Integer, BrokerCompaction> compactions,
             Map<Integer, Integer> strays,
-            IntFunction<List<String>> largestTopics) {}
+            IntFunction<List<String>> largestTopics,
+            IntFunction<String> holders) {}
 
     private final Facts facts;
     private final List<Finding> found = new ArrayList<>();
@@ -346,7 +348,10 @@ final class ClusterFindings {
         List<String> topics = isAlmostFull ? facts.largestTopics().apply(broker) : List.of();
         return topics.isEmpty()
                 ? ""
-                : " Largest topics on this broker: " + String.join(", ", topics) + ".";
+                : " Largest topics on this broker: "
+                        + String.join(", ", topics)
+                        + "."
+                        + facts.holders().apply(broker);
     }
 
     private void add(

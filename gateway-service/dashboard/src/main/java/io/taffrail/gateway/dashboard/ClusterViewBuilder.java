@@ -145,7 +145,8 @@ record ClusterViewBuilder(
                                         tally.image().topics().stream()
                                                 .filter(topic -> isVisible.test(topic.name())),
                                         broker,
-                                        this::sizeBytes));
+                                        this::sizeBytes),
+                        broker -> brokers.held().onDiskOf(broker, isVisible));
         Collection<GroupEntry> entries = groups == null ? List.of() : groups.groups().values();
         List<Finding> more = new ArrayList<>(transactions);
         more.addAll(BackupFindings.of(tally.image(), isVisible, now.wallMs()));

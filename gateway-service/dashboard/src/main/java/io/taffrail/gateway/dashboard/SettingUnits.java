@@ -2,6 +2,7 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
+import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.config.TopicConfigs;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,9 @@ final class SettingUnits {
             long number = Long.parseLong(value);
             if (number == AS_RETENTION && name.contains(LOCAL)) {
                 return "the value of " + name.replace(LOCAL, "");
+            }
+            if (number == RetentionHold.DEFAULT_MAX && name.equals(TopicConfigs.RETENTION_MAX_MS)) {
+                return "30 d more than retention.ms";
             }
             if (number < 0 || number >= UNLIMITED_FROM) {
                 return "unlimited";

@@ -74,6 +74,7 @@ final class TopicLookup {
                                                 compacted,
                                                 readers,
                                                 snapshot,
+                                                polls.held(),
                                                 access)));
     }
 

@@ -55,6 +55,7 @@ public final class TopicPageViews {
      *
      * @param groupsComplete false if some groups are not measured, and so may be missing
      * @param allowed the operations that the caller may perform on it
+     * @param hold null unless it has {@code retention.groups}
      */
     public record TopicDetail(
             String name,
@@ -76,14 +77,16 @@ public final class TopicPageViews {
             Map<Integer, Partition> partitionsById,
             Map<String, Reader> groups,
             boolean groupsComplete,
-            List<Operation> allowed) {
+            List<Operation> allowed,
+            @Nullable Hold hold) {
 
         static TopicDetail of(
                 Topic topic,
                 Map<Integer, Partition> partitions,
                 Map<String, Reader> groups,
                 boolean groupsComplete,
-                List<Operation> allowed) {
+                List<Operation> allowed,
+                @Nullable Hold hold) {
             return new TopicDetail(
                     topic.name(),
                     topic.id(),
@@ -104,9 +107,25 @@ public final class TopicPageViews {
                     partitions,
                     groups,
                     groupsComplete,
-                    allowed);
+                    allowed,
+                    hold);
         }
     }
+
+    /**
+     * The groups for which retention waits.
+     *
+     * @param maxMs the age at which it no longer does; -1 if unlimited
+     */
+    public record Hold(long maxMs, List<Holder> holders) {}
+
+    /**
+     * What a group held beyond {@code retention.ms} at the last retention check.
+     *
+     * @param records an upper limit; null if unknown, like the estimate {@code bytes}
+     */
+    public record Holder(
+            String group, String state, @Nullable String records, @Nullable Long bytes) {}
 
     /**
      * @param leader null without a leader

@@ -140,6 +140,7 @@ record TopicViewBuilder(
             Map<Integer, BrokerCompaction.Log> compacted,
             Map<String, List<Lag>> readers,
             GroupSnapshot groups,
+            HeldRecords held,
             Access access) {
         Topic summary = topic(topic);
         MirroredTopic copy = summary.mirror() == null ? null : mirrored.get(topic.name());
@@ -178,7 +179,11 @@ record TopicViewBuilder(
                 partitions,
                 groupViews,
                 groups.isComplete() && tally.trouble(topic.name()).offline() == 0,
-                ViewPermissions.allowed(access, topic.name()));
+                ViewPermissions.allowed(access, topic.name()),
+                held.of(
+                        topic,
+                        configs.onBroker(topic.partitions().getFirst().replicas().getFirst()),
+                        access));
     }
 
     private @Nullable Long remoteBytes(TopicImage topic, List<PartitionImage> partitions) {

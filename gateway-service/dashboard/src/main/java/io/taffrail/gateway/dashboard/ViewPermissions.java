@@ -122,7 +122,7 @@ public final class ViewPermissions {
         return access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
     }
 
-    private static boolean mayDescribeGroup(Access access, String group) {
+    static boolean mayDescribeGroup(Access access, String group) {
         return access.allows(Operation.DESCRIBE, ResourceKind.GROUP, group)
                 || access.allowsOnCluster(Operation.DESCRIBE);
     }

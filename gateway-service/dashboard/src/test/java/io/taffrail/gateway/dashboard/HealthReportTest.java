@@ -140,7 +140,8 @@ class HealthReportTest {
                         Map.of(),
                         Map.of(),
                         Map.of(),
-                        _ -> List.of());
+                        _ -> List.of(),
+                        _ -> "");
 
         assertThat(problems(facts))
                 .filteredOn(each -> each.what().equals("No active controller is responding"))
@@ -209,7 +210,8 @@ class HealthReportTest {
                 rejected,
                 Map.of(),
                 Map.of(),
-                _ -> List.of());
+                _ -> List.of(),
+                _ -> "");
     }
 
     private static Moment at(long ms) {

@@ -30,6 +30,7 @@ public final class WireAdmin implements ClusterAdmin {
     private static final byte SET = 0;
     private static final byte DELETE = 1;
     private static final byte APPEND = 2;
+    private static final byte SUBTRACT = 3;
 
     private final ControllerCalls controller;
     private final ControllerCalls asGateway;
@@ -153,9 +154,11 @@ public final class WireAdmin implements ClusterAdmin {
                                     .setName(change.name())
                                     .setValue(change.value())
                                     .setConfigOperation(
-                                            change.isAppended()
-                                                    ? APPEND
-                                                    : change.value() == null ? DELETE : SET));
+                                            switch (change.edit()) {
+                                                case SET -> change.value() == null ? DELETE : SET;
+                                                case APPEND -> APPEND;
+                                                case SUBTRACT -> SUBTRACT;
+                                            }));
         }
         var request = new IncrementalAlterConfigsRequestData().setValidateOnly(validateOnly);
         request.resources().add(altered);

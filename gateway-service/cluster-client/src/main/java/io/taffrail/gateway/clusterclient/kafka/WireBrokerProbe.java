@@ -28,6 +28,8 @@ import io.taffrail.protocol.wire.DiskActivitiesRequest;
 import io.taffrail.protocol.wire.DiskActivitiesResponse;
 import io.taffrail.protocol.wire.GatewayNoticesRequest;
 import io.taffrail.protocol.wire.GatewayNoticesResponse;
+import io.taffrail.protocol.wire.HeldRecordsRequest;
+import io.taffrail.protocol.wire.HeldRecordsResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
 import io.taffrail.protocol.wire.PartitionStatusRequest;
 import io.taffrail.protocol.wire.PartitionStatusResponse;
@@ -142,6 +144,11 @@ final class WireBrokerProbe implements BrokerProbe {
     @Override
     public CompletableFuture<CallResult<DiskActivitiesResponse>> diskActivities(int brokerId) {
         return poll(brokerId, new DiskActivitiesRequest(), DiskActivitiesResponse.class);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<HeldRecordsResponse>> heldRecords(int brokerId) {
+        return poll(brokerId, new HeldRecordsRequest(), HeldRecordsResponse.class);
     }
 
     @Override

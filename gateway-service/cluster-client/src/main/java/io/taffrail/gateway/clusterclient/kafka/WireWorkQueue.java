@@ -11,7 +11,6 @@ import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.QueueDefaults;
@@ -40,7 +39,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
@@ -292,16 +290,7 @@ final class WireWorkQueue implements WorkQueue {
 
     /** The existing topics that a redrive reads. */
     private List<TopicImage> deadLetterTopics() {
-        String own =
-                ShareConfigs.value(
-                        EffectiveConfigs.ofCluster(requests.image()),
-                        group,
-                        ShareConfigs.DEAD_LETTER_TOPIC);
-        return Stream.of(own, defaultDeadLetterTopic())
-                .distinct()
-                .map(requests.image()::topic)
-                .filter(Objects::nonNull)
-                .toList();
+        return QueueDefaults.redrivenTopics(requests.image(), group);
     }
 
     @Override
@@ -480,7 +469,7 @@ final class WireWorkQueue implements WorkQueue {
                 new Redrive(leaders, group, topic, requests.image(), letters(name), isSelected)
                         .run(lettersMax);
         // The queue may have had dead letters before it got its own topic for them.
-        String shared = defaultDeadLetterTopic();
+        String shared = QueueDefaults.deadLetterTopic(requests.image(), group);
         return name.equals(shared) || requests.image().topic(shared) == null
                 ? result
                 : result.map(first ->
@@ -492,12 +481,6 @@ final class WireWorkQueue implements WorkQueue {
                                         letters(shared),
                                         isSelected)
                                 .after(first, lettersMax));
-    }
-
-    private String defaultDeadLetterTopic() {
-        return Webhook.Id.isGroup(group)
-                ? QueueDefaults.webhookDeadLetterTopic(requests.image())
-                : QueueDefaults.deadLetterTopic(requests.image());
     }
 
     /** This queue's progress in redriving from a dead-letter topic. */

@@ -21,6 +21,7 @@ import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -60,6 +61,8 @@ public final class QueueAdministration {
 
     private static final List<String> SETTINGS =
             GroupConfigs.all().names().stream().filter(ShareConfigs::contains).sorted().toList();
+
+    record Put(List<ConfigChange> configs, @Nullable Boolean keepUnread) {}
 
     private record Count(String field, ToLongFunction<QueueCounts> read) {}
 
@@ -143,8 +146,8 @@ public final class QueueAdministration {
         send(call, 200, details(call, topic, group, existing(call, topic, group)));
     }
 
-    void put(HttpCall call, String topic, String group, List<ConfigChange> requested)
-            throws IOException {
+    void put(HttpCall call, String topic, String group, Put put) throws IOException {
+        List<ConfigChange> requested = put.configs;
         TopicImage found = authorize(call, topic, Operation.READ);
         WorkQueue queue = queue(call, topic, group);
         orProblem(QueueStateTopic.unsupported(services.metadata().image()));
@@ -153,6 +156,8 @@ public final class QueueAdministration {
             call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, group);
             requireNotMirrored(services.metadata().image(), topic, group);
         }
+        var keeping = new KeepUnread(services, call, topic, group, put.keepUnread);
+        keeping.validate();
         ConfigResource resource = ConfigResource.group(group);
         Map<String, String> before = services.metadata().image().configs(resource);
         MetadataImage current = services.metadata().image();
@@ -181,12 +186,13 @@ public final class QueueAdministration {
         PlanRequest.of(call.request())
                 .confirm(
                         () ->
-                                plan(
-                                        found,
-                                        group,
-                                        orProblem(queue.exists().join()),
-                                        withDefaults.get(),
-                                        before),
+                                keeping.addTo(
+                                        plan(
+                                                found,
+                                                group,
+                                                orProblem(queue.exists().join()),
+                                                withDefaults.get(),
+                                                before)),
                         () -> {
                             if (!changes.isEmpty()) {
                                 orProblem(admin.alterConfigs(resource, changes, true).join());
@@ -211,6 +217,7 @@ public final class QueueAdministration {
             orProblem(creation.create(queue, topic, group, changes));
             partitions = orProblem(queue.counts().join());
         }
+        keeping.apply();
         send(call, isNew ? 201 : 200, details(call, topic, group, partitions));
     }
 
@@ -291,6 +298,7 @@ public final class QueueAdministration {
                         () -> deletionPlan(call, found, group),
                         () -> requireNoMembers(call, topic, group));
         orProblem(queue(call, topic, group).delete().join());
+        KeepUnread.ofDeletion(services, call, topic, group).apply();
         call.empty(204);
     }
 
@@ -300,10 +308,12 @@ public final class QueueAdministration {
     }
 
     public List<Effect> deletion(HttpCall call, String reader, String topic, String group) {
-        Effect loss = lostProgress(call, reader, topic, group);
-        return MirrorConfigs.isCopiedQueue(services.metadata().image(), topic, group)
-                ? List.of(loss, MirroredChanges.ofDeletion("The " + reader))
-                : List.of(loss);
+        List<Effect> effects = new ArrayList<>(List.of(lostProgress(call, reader, topic, group)));
+        effects.addAll(
+                MirrorConfigs.isCopiedQueue(services.metadata().image(), topic, group)
+                        ? List.of(MirroredChanges.ofDeletion("The " + reader))
+                        : KeepUnread.ofDeletion(services, call, topic, group).effects());
+        return effects;
     }
 
     /** Rejects a change of a queue or webhook that its mirror would undo. */
@@ -374,6 +384,7 @@ public final class QueueAdministration {
         json.put("group", group);
         json.put("paused", Boolean.parseBoolean(setting(group, ShareConfigs.PAUSED)));
         putCounts(json, partitions);
+        json.put("keep_unread", RetentionHold.names(services.metadata().image(), topic, group));
         json.put(
                 "has_dead_letter_topic", !setting(group, ShareConfigs.DEAD_LETTER_TOPIC).isEmpty());
         json.put(

@@ -105,7 +105,10 @@ public final class QueueEndpoint {
                                         call,
                                         PutRequest.class,
                                         request ->
-                                                QueueAdministration.changes(request.configs()))));
+                                                new QueueAdministration.Put(
+                                                        QueueAdministration.changes(
+                                                                request.configs()),
+                                                        request.keepUnread()))));
         servlet.on(
                 "queues.delete",
                 (call, path) -> administration.delete(call, path.topic(), path.group()));
@@ -288,7 +291,9 @@ public final class QueueEndpoint {
 
     private record SourceRecord(@Nullable Integer partition, @Nullable Long offset) {}
 
-    private record PutRequest(@Nullable JsonNode configs) {}
+    private record PutRequest(
+            @Nullable JsonNode configs,
+            @JsonProperty("keep_unread") @Nullable Boolean keepUnread) {}
 
     private record ReceiveRequest(@Nullable List<String> ack) {}
 

@@ -2,6 +2,7 @@ package io.taffrail.gateway.rest.webhook;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.delivery.WebhookRecordId;
@@ -14,6 +15,7 @@ import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.queue.DeadLetterCopies;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.peer.PeerClient;
+import io.taffrail.gateway.rest.queue.KeepUnread;
 import io.taffrail.gateway.rest.queue.QueueAdministration;
 import io.taffrail.gateway.rest.queue.QueueEndpoint;
 import io.taffrail.gateway.webhook.AllowList;
@@ -58,10 +60,15 @@ public final class WebhookEndpoint {
             @Nullable String url,
             @Nullable String secret,
             @Nullable Long concurrency,
-            @Nullable JsonNode configs) {}
+            @Nullable JsonNode configs,
+            @JsonProperty("keep_unread") @Nullable Boolean keepUnread) {}
 
     private record Put(
-            URI url, @Nullable Secret secret, int concurrency, List<ConfigChange> configs) {}
+            URI url,
+            @Nullable Secret secret,
+            int concurrency,
+            List<ConfigChange> configs,
+            @Nullable Boolean keepUnread) {}
 
     private final WebhookWorkers workers;
     private final QueueServices services;
@@ -174,6 +181,8 @@ public final class WebhookEndpoint {
         if (!put.configs.isEmpty()) {
             call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, id.group());
         }
+        var keeping = new KeepUnread(services, call, id.topic(), id.group(), put.keepUnread);
+        keeping.validate();
         WebhookServices shared = workers.services();
         String rejection = shared.targets().violation(put.url, shared.resolver());
         if (rejection != null) {
@@ -216,8 +225,13 @@ public final class WebhookEndpoint {
                 call, services.metadata().image(), id.group(), changes);
         PlanRequest.of(call.request())
                 .confirm(
-                        () -> plan(webhook, before, changes, stored),
+                        () -> keeping.addTo(plan(webhook, before, changes, stored)),
                         () -> orProblem(definitions.validate(id, changes, webhook.creator())));
+        if (put.keepUnread != null) {
+            // Before the webhook is stored, because only that response has its secret.
+            var _ = orProblem(definitions.validate(id, changes, webhook.creator()));
+            keeping.apply();
+        }
         var _ = orProblem(definitions.put(webhook, before, changes));
         Map<String, @Nullable Object> json = views.details(call, webhook);
         if (before == null) {
@@ -258,7 +272,8 @@ public final class WebhookEndpoint {
                 AllowList.parse(request.url()),
                 secret,
                 (int) concurrency,
-                QueueAdministration.changes(request.configs()));
+                QueueAdministration.changes(request.configs()),
+                request.keepUnread());
     }
 
     private Plan plan(
@@ -333,6 +348,7 @@ public final class WebhookEndpoint {
 
         plan.confirm(() -> deletionPlan(call, id, webhook));
         var _ = orProblem(definitions.delete(webhook, call.caller().caller()));
+        KeepUnread.ofDeletion(services, call, id.topic(), id.group()).apply();
         call.empty(204);
     }
 
