@@ -21,6 +21,8 @@ enum Feature {
     WEBHOOK,
     /** Records for delayed delivery, of which some are cancelled at about their time. */
     SCHEDULE,
+    /** A group reads a topic whose records have expired, and are kept only for it. */
+    HELD,
     ALERT,
     /** The last write is a transaction, and Kafka consumers commit only the records they read. */
     TRAILING_MARKER,

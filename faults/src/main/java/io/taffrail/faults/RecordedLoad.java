@@ -53,12 +53,15 @@ final class RecordedLoad implements AutoCloseable {
     private final RecordedTopic topic;
     private final RecordedTopic table;
     private final Clients writers = new Clients();
+    private final Clients holders = new Clients();
     private final Readers readers;
     private final HttpLoad http;
     private final Transformers transformers;
     private final CheckResult result = new CheckResult();
     private @Nullable RecordedTopic deferred;
     private @Nullable RecordedTopic scheduled;
+    private @Nullable RecordedTopic held;
+    private @Nullable HeldReader heldReader;
     private int names;
 
     /**
@@ -152,6 +155,9 @@ final class RecordedLoad implements AutoCloseable {
             var writer = new ScheduledWrites(scheduled);
             writers.start(ScheduledWrites.NAME, () -> writer.run(writers, slowPeriodNs()));
         }
+        if (has(Feature.HELD)) {
+            startHeld();
+        }
         if (has(Feature.KEYED)) {
             http.startKeyedWrites();
         }
@@ -172,6 +178,15 @@ final class RecordedLoad implements AutoCloseable {
             produce("table-producer", table, table::partitionCount, true, slowPeriodNs());
             readers.follow(table, "table-sse", 1, "earliest");
         }
+    }
+
+    private void startHeld() throws IOException, InterruptedException {
+        String group = topic.name() + "-" + HeldReader.NAME;
+        held = createTopic(HeldReader.NAME, PARTITIONS, HeldReader.settings(group));
+        var reader = new HeldReader(held, group);
+        heldReader = reader;
+        produce(HeldReader.NAME, held, () -> PARTITIONS, true, slowPeriodNs());
+        holders.start(HeldReader.NAME, () -> reader.run(holders));
     }
 
     private void produce(
@@ -319,6 +334,9 @@ final class RecordedLoad implements AutoCloseable {
         readers.drain();
         writers.stopAndJoin();
         result.addAll(awaitClean(DRAIN_WITHIN, transformers::check));
+        if (heldReader != null) {
+            result.addAll(awaitClean(DRAIN_WITHIN, heldReader::check));
+        }
         if (scheduled != null) {
             result.addAll(awaitClean(DRAIN_WITHIN, new ScheduledWrites(scheduled)::checkDrained));
             scheduled.readLog();
@@ -351,12 +369,14 @@ final class RecordedLoad implements AutoCloseable {
         }
         TableChecker.check(table.history(), http.lookups(), result);
         readers.stop();
+        holders.stopAndJoin();
     }
 
     private List<WriteOperation> operations() {
         return Stream.of(
                         Stream.of(topic, table),
                         Stream.ofNullable(deferred),
+                        Stream.ofNullable(held),
                         Stream.ofNullable(scheduled))
                 .flatMap(each -> each)
                 .flatMap(each -> each.history().operations().stream())
@@ -393,6 +413,9 @@ final class RecordedLoad implements AutoCloseable {
         if (scheduled != null) {
             scheduled.delete();
         }
+        if (held != null) {
+            held.delete();
+        }
         transformers.deleteTopics();
     }
 
@@ -407,6 +430,7 @@ final class RecordedLoad implements AutoCloseable {
     @Override
     public void close() {
         writers.stop();
+        holders.stop();
         readers.close();
         transformers.close();
     }
