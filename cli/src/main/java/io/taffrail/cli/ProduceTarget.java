@@ -127,6 +127,8 @@ record ProduceTarget(
         properties.put("compression.type", compression);
         properties.putIfAbsent("linger.ms", 5);
         properties.putIfAbsent("batch.size", Math.min(128 * 1024, batchBytesMax));
+        // With more, a retry after a failover can be older than the batches that the log remembers.
+        properties.putIfAbsent("max.in.flight.requests.per.connection", 1);
         // The producer compares an upper estimate of a record's size with these limits.
         long requestBytes = Math.max(batchBytesMax, DEFAULT_BATCH_BYTES_MAX) + 1_024L;
         properties.putIfAbsent("max.request.size", (int) Math.min(requestBytes, Integer.MAX_VALUE));

@@ -148,7 +148,7 @@ final class Checker {
 
     /**
      * The position of an acknowledged record: the acknowledged offset, or that of its first copy in
-     * the log if the response has no offset (DUPLICATE_SEQUENCE_NUMBER).
+     * the log if the response has no offset.
      */
     private Place acknowledged(WriteOperation operation) {
         long offset = operation.offset() >= 0 ? operation.offset() : firstOffset(operation);

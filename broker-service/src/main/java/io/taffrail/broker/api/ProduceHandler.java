@@ -370,12 +370,6 @@ final class ProduceHandler implements ApiHandler {
                 Partition partition,
                 AppendResult result) {
             switch (result) {
-                case Appended appended when appended.firstOffset() == Appended.UNKNOWN_OFFSET ->
-                        partitionResponse
-                                .setErrorCode(ErrorTable.code(ErrorCode.DUPLICATE_SEQUENCE_NUMBER))
-                                .setErrorMessage(
-                                        "the batch is a duplicate, and its original offset is no longer known")
-                                .setLogStartOffset(startOffset(partition, appended));
                 case Appended appended ->
                         partitionResponse
                                 .setBaseOffset(appended.firstOffset())

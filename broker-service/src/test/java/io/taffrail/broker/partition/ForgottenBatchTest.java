@@ -6,6 +6,7 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With acks=all, a producer retries a batch whose offsets the leader no longer knows. */
+/** With acks=all, a producer repeats a sequence. The leader remembers only five batches. */
 class ForgottenBatchTest {
 
     private static final long PRODUCER = 7;
@@ -31,10 +32,24 @@ class ForgottenBatchTest {
     }
 
     @Test
-    void itIsAcknowledgedOnceTheOriginalBatchIsReplicated() {
+    void aForgottenBatchIsRejected() {
+        sendAll();
+        broker.otherHasAll();
+
+        assertThat(send(0))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        AppendResult.Rejected.class,
+                        response ->
+                                assertThat(response.rejected().reason())
+                                        .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER));
+    }
+
+    @Test
+    void aRememberedBatchIsAcknowledgedOnceTheOriginalBatchIsReplicated() {
         sendAll();
 
-        List<AppendResult> again = send(0);
+        List<AppendResult> again = send(1);
         assertThat(again).as("nothing is on the other replica yet").isEmpty();
 
         broker.otherHasAll();
@@ -44,7 +59,7 @@ class ForgottenBatchTest {
                         Appended.class,
                         response -> {
                             assertThat(response.isDuplicate()).isTrue();
-                            assertThat(response.firstOffset()).isEqualTo(Appended.UNKNOWN_OFFSET);
+                            assertThat(response.firstOffset()).isEqualTo(1);
                         });
         assertThat(broker.partition().view().log().endOffset())
                 .as("it is there once")
@@ -52,9 +67,9 @@ class ForgottenBatchTest {
     }
 
     @Test
-    void itIsNotAcknowledgedByALeaderThatIsDeposedMeanwhile() {
+    void aRememberedBatchIsNotAcknowledgedByALeaderThatIsDeposedMeanwhile() {
         sendAll();
-        List<AppendResult> again = send(0);
+        List<AppendResult> again = send(1);
 
         broker.elect(LoneBroker.OTHER);
 

@@ -332,7 +332,7 @@ public final class ClusterChecker {
     void acknowledged(int p, long offset, long[] values) {
         for (int i = 0; i < values.length; i++) {
             long at = offset + i;
-            if (at >= committed[p].size() || committed[p].value(at) != values[i]) {
+            if (at < 0 || at >= committed[p].size() || committed[p].value(at) != values[i]) {
                 throw new Violation(
                         "%s was acknowledged at offset %d of partition %d, and is not there",
                         Values.describe(values[i]), at, p);

@@ -77,6 +77,15 @@ public final class ClusterSimulation {
     }
 
     /**
+     * Runs with producers that restart their sequences, and returns how often they were rejected.
+     */
+    int runWithRestartedSequences() {
+        producers.forEach(SimProducer::restartSequences);
+        var _ = run();
+        return producers.stream().mapToInt(SimProducer::rejectedRestarts).sum();
+    }
+
+    /**
      * Loses a disk while another broker is down. With {@code min.insync.replicas=2}, its replicas
      * are then electable until their broker returns. Random faults rarely lead there.
      */

@@ -26,6 +26,10 @@ final class SimProducer {
 
     private static final int IN_FLIGHT_MAX = 5;
     private static final int RECORDS_MAX = 3;
+
+    /** A log cannot tell a restarted sequence from a retry of one of its last five batches. */
+    private static final int RESTART_AFTER_RECORDS = 2 * IN_FLIGHT_MAX * RECORDS_MAX;
+
     private static final short VERSION = 12;
     private static final long TIMEOUT_MS = 1_500;
     private static final int FIRST_CLIENT_ID = 100;
@@ -42,6 +46,10 @@ final class SimProducer {
     private final Deque<Batch> unacknowledged = new ArrayDeque<>();
     private int nextNumber;
     private int batches;
+    private short epoch;
+    private int sequenceStart;
+    private int epochStart;
+    private boolean restartsSequences;
     private int leader = -1;
     private int attempt;
     private boolean isWaiting;
@@ -72,11 +80,29 @@ final class SimProducer {
                         .newClient();
     }
 
+    /** Makes it forget its sequence now and then, as franz-go does when it purges a topic. */
+    void restartSequences() {
+        restartsSequences = isIdempotent;
+    }
+
     /** Writes another batch, unless too many are in flight. */
     void write() {
         if (isStopped || isWaiting || isWindowFull()) {
             return;
         }
+        if (restartsSequences
+                && unacknowledged.isEmpty()
+                && nextNumber - sequenceStart >= RESTART_AFTER_RECORDS) {
+            sequenceStart = nextNumber;
+            while (!isWindowFull()) {
+                writeBatch();
+            }
+        } else {
+            writeBatch();
+        }
+    }
+
+    private void writeBatch() {
         long[] values = new long[1 + random.nextInt(RECORDS_MAX)];
         for (int i = 0; i < values.length; i++) {
             values[i] = Values.of(id, isIdempotent, nextNumber + i);
@@ -105,12 +131,18 @@ final class SimProducer {
         isStopped = true;
     }
 
+    /** How often a restarted sequence was rejected. */
+    int rejectedRestarts() {
+        return epoch;
+    }
+
     boolean isDone() {
         return unacknowledged.isEmpty();
     }
 
     private void send(Batch batch) {
         int ofAttempt = attempt;
+        boolean isRestarted = sequenceStart != epochStart;
         if (leader < 1) {
             process.after(1, () -> onFailure(batch, ofAttempt));
             return;
@@ -134,6 +166,7 @@ final class SimProducer {
                                                 batch,
                                                 ofAttempt,
                                                 visibleBefore,
+                                                isRestarted,
                                                 ProduceRequests.resultOf(response));
                                     }
                                 }));
@@ -142,7 +175,7 @@ final class SimProducer {
     private ByteBuffer bytes(Batch batch) {
         writer.reset();
         if (isIdempotent) {
-            writer.producer(id, (short) 0, batch.firstNumber);
+            writer.producer(id, epoch, batch.firstNumber - sequenceStart);
         }
         for (long value : batch.values) {
             byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(value).array();
@@ -162,19 +195,26 @@ final class SimProducer {
     }
 
     private void onResponse(
-            Batch batch, int ofAttempt, int visibleBefore, PartitionProduceResponse result) {
+            Batch batch,
+            int ofAttempt,
+            int visibleBefore,
+            boolean isRestarted,
+            PartitionProduceResponse result) {
         ErrorCode error = ErrorTable.rejection(result.errorCode());
-        if (error == null) {
+        // Clients take both for success.
+        if (error == null || error == ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {
             // A late acknowledgement is binding too.
             world.checker().acknowledged(partition, result.baseOffset(), batch.values);
             if (result.baseOffset() < visibleBefore) {
                 world.checker().mark(CoveredPath.DUPLICATE_ACKNOWLEDGED);
             }
             unacknowledged.remove(batch);
-        } else if (error == ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {
-            throw new Violation(
-                    "producer %d has %d batches in flight, and partition %d has forgotten one",
-                    id, unacknowledged.size(), partition);
+        } else if (error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER && isRestarted) {
+            if (ofAttempt == attempt) {
+                epoch++;
+                epochStart = sequenceStart;
+                onFailure(batch, ofAttempt);
+            }
         } else if (error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER) {
             throw new Violation(
                     "producer %d sends its batches in order, but partition %d responds: %s",

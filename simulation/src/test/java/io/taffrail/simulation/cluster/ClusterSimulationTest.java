@@ -29,6 +29,22 @@ class ClusterSimulationTest {
     }
 
     @Test
+    void aRestartedSequenceIsStoredOrRejected() {
+        assertThat(
+                        Seeds.run(
+                                "ClusterSimulationTest#oneSeedWithRestartedSequences",
+                                0,
+                                SEEDS / 10,
+                                seed -> new RestartedSequenceSimulation(seed).run()))
+                .anyMatch(rejections -> rejections > 0);
+    }
+
+    @Test
+    void oneSeedWithRestartedSequences() {
+        assertThat(new RestartedSequenceSimulation(Long.getLong("seed", 0L)).run()).isPositive();
+    }
+
+    @Test
     void aSeedGivesTheSameRunEachTime() {
         var first = new ClusterSimulation(11);
         var second = new ClusterSimulation(11);

@@ -100,13 +100,6 @@ final class ProducerCheck {
             case Verdict.BeginsTransaction() -> begin(request.origin());
             case Verdict.Duplicate(long first, long last) ->
                     new Appended(first, last, logAppendTimeOf(first), state.logStartOffset(), true);
-            case Verdict.OldDuplicate(long before) ->
-                    new Appended(
-                            Appended.UNKNOWN_OFFSET,
-                            before - 1,
-                            BatchHeader.NO_TIMESTAMP,
-                            state.logStartOffset(),
-                            true);
             case Verdict.Invalid(Rejection wrong) -> new Rejected(wrong);
         };
     }

@@ -4,17 +4,14 @@ import io.taffrail.protocol.records.ProducerSequence;
 
 /**
  * A log's state for one producer. It holds the epoch and the last five batches, so that a retry of
- * any of them gets its original offset, and the length of the contiguous sequence range, so that a
- * retry of an older batch is recognized as a duplicate. Immutable, so that a failed append is
- * undone by restoring the old entry.
+ * any of them gets its original offset. Immutable, so that a failed append is undone by restoring
+ * the old entry.
  *
  * @param batchCount the number of used array slots; the newest batch is last
  * @param lastAppendMs when the last batch was appended, by this broker's clock and not by record
  *     timestamps: a retry closely follows its first attempt, however old the records are
  * @param txnFirstOffset the first offset of the open transaction, or -1
  * @param coordinatorEpoch the coordinator epoch of the last marker, or -1
- * @param contiguousRecords the number of records in this epoch, up to the newest, that are known to
- *     have contiguous sequences; capped at {@link #CONTIGUOUS_RECORDS_MAX}
  */
 public record ProducerEntry(
         long producerId,
@@ -26,14 +23,13 @@ public record ProducerEntry(
         long[] lastOffsets,
         long lastAppendMs,
         long txnFirstOffset,
-        int coordinatorEpoch,
-        int contiguousRecords) {
+        int coordinatorEpoch) {
 
     static final int NO_COORDINATOR = -1;
     public static final int BATCHES_MAX = 5;
 
     /** Half of the range after which sequences wrap around. */
-    static final int CONTIGUOUS_RECORDS_MAX = 1 << 30;
+    private static final int SEQUENCES_BEHIND_MAX = 1 << 30;
 
     static ProducerEntry empty(long producerId, short epoch, long appendMs) {
         return empty(producerId, epoch, appendMs, NO_COORDINATOR);
@@ -51,8 +47,7 @@ public record ProducerEntry(
                 new long[0],
                 appendMs,
                 -1,
-                coordinatorEpoch,
-                0);
+                coordinatorEpoch);
     }
 
     /** The sequence of the newest record, or -1 when this epoch has none yet. */
@@ -75,27 +70,12 @@ public record ProducerEntry(
         return -1;
     }
 
-    /**
-     * Whether these records were appended before the retained batches. A client whose requests were
-     * stuck at a deposed leader can send any number of newer batches to the new leader, and then
-     * retry the stuck ones.
-     */
-    boolean isOldDuplicate(int firstSequence, int lastSequence) {
-        if (batchCount == 0) {
-            return false;
-        }
-        long behind = ProducerSequence.distance(lastSequence, lastSequence());
-        long remembered = ProducerSequence.distance(firstSequences[0], lastSequence());
-        long reaches = behind + 1L + ProducerSequence.distance(firstSequence, lastSequence);
-        return behind > remembered && reaches <= contiguousRecords;
-    }
-
     /** Whether the sequence is not after the newest retained batch whose transaction has ended. */
     boolean isOfEndedTransaction(int sequence) {
         for (int slot = batchCount - 1; slot >= 0; slot--) {
             if (txnFirstOffset < 0 || firstOffsets[slot] < txnFirstOffset) {
                 return ProducerSequence.distance(sequence, lastSequences[slot])
-                        < CONTIGUOUS_RECORDS_MAX;
+                        < SEQUENCES_BEHIND_MAX;
             }
         }
         return false;
@@ -134,8 +114,6 @@ public record ProducerEntry(
         newLastSequences[kept] = lastSequence;
         newFirstOffsets[kept] = firstOffset;
         newLastOffsets[kept] = lastOffset;
-        int records = 1 + ProducerSequence.distance(firstSequence, lastSequence);
-        boolean isContiguous = kept > 0 && isNext(firstSequence);
         long openSince = isTransactional && txnFirstOffset < 0 ? firstOffset : txnFirstOffset;
         return new ProducerEntry(
                 producerId,
@@ -147,11 +125,7 @@ public record ProducerEntry(
                 newLastOffsets,
                 appendMs,
                 openSince,
-                coordinatorEpoch,
-                (int)
-                        Math.min(
-                                CONTIGUOUS_RECORDS_MAX,
-                                (isContiguous ? (long) contiguousRecords : 0) + records));
+                coordinatorEpoch);
     }
 
     /** A copy without an open transaction. */
@@ -176,7 +150,6 @@ public record ProducerEntry(
                 lastOffsets,
                 appendMs,
                 -1,
-                markerCoordinatorEpoch,
-                contiguousRecords);
+                markerCoordinatorEpoch);
     }
 }

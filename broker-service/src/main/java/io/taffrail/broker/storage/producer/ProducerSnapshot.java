@@ -138,9 +138,7 @@ public final class ProducerSnapshot {
                 lastOffsets,
                 lastAppendMs,
                 txnFirstOffset,
-                coordinatorEpoch,
-                // The length of the contiguous sequence range is not stored, so it is unknown.
-                0);
+                coordinatorEpoch);
     }
 
     private static int crcOf(ByteBuffer bytes) {

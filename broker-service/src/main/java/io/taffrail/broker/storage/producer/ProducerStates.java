@@ -54,9 +54,6 @@ public final class ProducerStates {
         /** The batch is already in the log, at these offsets. */
         record Duplicate(long firstOffset, long lastOffset) implements Verdict {}
 
-        /** The batch is already in the log, somewhere before this offset. */
-        record OldDuplicate(long beforeOffset) implements Verdict {}
-
         /**
          * The batch is in order and would be the first of a transaction in this partition, which
          * the coordinator must confirm first.
@@ -142,9 +139,7 @@ public final class ProducerStates {
         if (slot >= 0) {
             return new Verdict.Duplicate(entry.firstOffsets()[slot], entry.lastOffsets()[slot]);
         }
-        if (entry.isOldDuplicate(firstSequence, batch.lastSequence())) {
-            return new Verdict.OldDuplicate(entry.firstOffsets()[0]);
-        }
+
         return entry.isNext(firstSequence)
                 ? inOrder(entry, batch)
                 : wrong(

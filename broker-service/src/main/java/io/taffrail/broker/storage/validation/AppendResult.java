@@ -9,8 +9,8 @@ public sealed interface AppendResult {
     /**
      * The records are in the log, but possibly not synced: see {@code LogView.syncedOffset}.
      *
-     * @param firstOffset {@link #UNKNOWN_OFFSET} for a duplicate whose offsets are no longer known
-     * @param lastOffset for such a duplicate, an offset at or before which it ends
+     * @param firstOffset {@link #UNKNOWN_OFFSET} for a transaction marker that the log already has
+     * @param lastOffset for such a marker, an offset at or before which it ends
      * @param logAppendTimeMs the timestamp assigned to the records, or -1 if they keep their own
      * @param isDuplicate for a restore, whether a batch was skipped. Otherwise, whether the batch
      *     was appended earlier; the offsets are then the original ones

@@ -189,9 +189,9 @@ class PartitionLogTest {
 
         assertThat(at.append(idempotent(7, 0, 2, 2))).isEqualTo(new Appended(2, 3, -1, 0, true));
         assertThat(at.append(idempotent(7, 0, 10, 2))).isEqualTo(new Appended(10, 11, -1, 0, true));
-        assertThat(at.append(idempotent(7, 0, 0, 2)))
-                .as("older, so where it is was forgotten, and it is before the five")
-                .isEqualTo(new Appended(Appended.UNKNOWN_OFFSET, 1, -1, 0, true));
+        assertThat(reasonOf(at.append(idempotent(7, 0, 0, 2))))
+                .as("older, so it may have other records")
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(at.log.view().endOffset()).isEqualTo(12);
     }
 
@@ -212,8 +212,8 @@ class PartitionLogTest {
         assertThat(reasonOf(at.append(idempotent(7, 0, 114, 2))))
                 .as("two records are missing before it")
                 .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
-        assertThat(at.append(idempotent(7, 0, 100, 2)))
-                .isEqualTo(new Appended(Appended.UNKNOWN_OFFSET, 1, -1, 0, true));
+        assertThat(reasonOf(at.append(idempotent(7, 0, 100, 2))))
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
     }
 
     @Test

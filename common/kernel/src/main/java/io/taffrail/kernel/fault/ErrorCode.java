@@ -175,6 +175,7 @@ public enum ErrorCode {
      */
     public boolean isProducerMismatch() {
         return this == OUT_OF_ORDER_SEQUENCE_NUMBER
+                || this == DUPLICATE_SEQUENCE_NUMBER
                 || this == UNKNOWN_PRODUCER_ID
                 || this == INVALID_PRODUCER_EPOCH;
     }

@@ -255,7 +255,6 @@ final class CoordinatorLogWriter<E> {
         return reason.isInvalidBatch()
                 || reason.isProducerMismatch()
                 || reason == ErrorCode.FENCED_LEADER_EPOCH
-                || reason == ErrorCode.INVALID_TOPIC_EXCEPTION
-                || reason == ErrorCode.DUPLICATE_SEQUENCE_NUMBER;
+                || reason == ErrorCode.INVALID_TOPIC_EXCEPTION;
     }
 }

@@ -27,8 +27,6 @@ final class AppendAttempts {
         RETRY,
         /** The batch is not in the log: send it under a new producer id. */
         NEW_PRODUCER,
-        /** An earlier attempt was appended. */
-        DONE,
         FAIL
     }
 
@@ -39,9 +37,6 @@ final class AppendAttempts {
 
     Next onRejected(ErrorCode reason, long nowMs) {
         isUncertain |= reason.mayHaveAppended();
-        if (reason == ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {
-            return Next.DONE;
-        }
         boolean isLate =
                 !countFailure(nowMs)
                         || (reason == ErrorCode.KAFKA_STORAGE_ERROR

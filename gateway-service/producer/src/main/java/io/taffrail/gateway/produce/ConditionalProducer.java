@@ -136,7 +136,6 @@ public final class ConditionalProducer {
             return switch (attempts.onRejected(why.reason(), clock.stopwatchMs())) {
                 case RETRY -> scheduler.after(attempts.backoffMs(), () -> send(pooled, batch));
                 case NEW_PRODUCER -> scheduler.after(attempts.backoffMs(), this::begin);
-                case DONE -> finish(pooled, new AppendOutcome.Appended(-1, -1));
                 case FAIL -> {
                     releaseUnused(pooled);
                     yield CompletableFuture.completedFuture(

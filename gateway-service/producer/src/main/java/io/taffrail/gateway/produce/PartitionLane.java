@@ -160,7 +160,6 @@ final class PartitionLane {
                 abandonIdentity();
                 timers.schedule(attempts.backoffMs(), () -> prepare(batch, bytes, attempts));
             }
-            case DONE -> succeed(batch, bytes, -1, -1);
             case FAIL -> {
                 if (attempts.isUncertain()) {
                     abandonIdentity();
