@@ -17,6 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -97,6 +98,25 @@ class TransactionalClientsTest {
 
         assertThat(run.exitCode()).as("%s", run.output()).isZero();
         assertThat(String.join(" ", committed(servers, topic))).isEqualTo("first " + values);
+    }
+
+    @Test
+    void librdkafkaContinuesAfterItAbortsATransactionThatHasTimedOut() throws Exception {
+        String servers = Node.shared().bootstrapServers();
+        String topic = "timed-out-transaction";
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers))) {
+            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+        }
+
+        Program run =
+                Program.run(
+                        Installed.PYTHON,
+                        "target/test-classes/clients/python/timed_out.py",
+                        servers,
+                        topic);
+
+        assertThat(run.exitCode()).as("%s", run.output()).isZero();
+        assertThat(committed(servers, topic)).containsExactly("plain", "next");
     }
 
     /** The records that a {@code read_committed} consumer sees, up to the last stable offset. */

@@ -23,11 +23,8 @@ sealed interface EndTxnDecision {
     /** The producer still gets a new epoch. */
     record NothingToEnd(Transaction next) implements EndTxnDecision {}
 
-    /**
-     * The request is for the next transaction, while the markers of the previous one are being
-     * written.
-     */
-    record OfNext() implements EndTxnDecision {}
+    /** The request is evaluated again when the markers of the last transaction are written. */
+    record AfterMarkers() implements EndTxnDecision {}
 
     record NeedsNewId() implements EndTxnDecision {}
 
@@ -41,6 +38,12 @@ sealed interface EndTxnDecision {
                     ? withNewId(end, known, nowMs)
                     : repeated(end, known);
         }
+        if (known != null && isAbortAfterTimeout(end, known)) {
+            // If a successor caused the abort, it takes over first, and this producer is fenced.
+            return known.status().isEnding()
+                    ? new AfterMarkers()
+                    : new NothingToEnd(known.withUnclaimedEpoch(nowMs));
+        }
         Rejection rejection = ProducerSuccession.validate(end, end.producer(), known);
         if (known == null || rejection != null) {
             return new Rejected(Objects.requireNonNull(rejection));
@@ -48,15 +51,22 @@ sealed interface EndTxnDecision {
         return switch (known.status()) {
             case ONGOING -> decided(end, known, nowMs);
             case PREPARE_COMMIT, PREPARE_ABORT ->
-                    known.isEpochBumped() ? new OfNext() : repeated(end, known);
+                    known.isEpochBumped() ? new AfterMarkers() : repeated(end, known);
             case COMPLETE_COMMIT, COMPLETE_ABORT, EMPTY ->
                     end.raisesEpoch() ? nothingOpen(end, known, nowMs) : repeated(end, known);
         };
     }
 
+    /** With transaction version 1, only the coordinator's own abort bumps the epoch. */
+    private static boolean isAbortAfterTimeout(End end, Transaction known) {
+        return !end.isCommitted()
+                && !known.status().isCommitted()
+                && known.wasEndedBy(end.producer());
+    }
+
     private static EndTxnDecision withNewId(End end, Transaction known, long nowMs) {
         if (known.status().isEnding()) {
-            return new OfNext();
+            return new AfterMarkers();
         }
         Long free = end.newProducerId();
         return free == null ? new NeedsNewId() : new NothingToEnd(known.continuedAs(free, nowMs));

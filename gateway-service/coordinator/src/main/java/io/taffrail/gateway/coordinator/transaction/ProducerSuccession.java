@@ -1,9 +1,11 @@
 package io.taffrail.gateway.coordinator.transaction;
 
 import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Add;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.protocol.wire.AbortTarget;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,7 @@ sealed interface ProducerSuccession {
                 return newProducer(begin, known.producerId(), nowMs);
             }
             return known.status() == TransactionStatus.EMPTY
+                            && !known.hasUnclaimedEpochFor(expected)
                     ? new Unchanged(known)
                     : new Taken(known.emptied(begin.timeoutMs(), nowMs));
         }
@@ -91,7 +94,8 @@ sealed interface ProducerSuccession {
                 expected.id() == known.previousProducerId()
                         && expected.epoch() >= Transaction.EPOCH_MAX
                         && known.producerEpoch() == 0;
-        return known.status() != TransactionStatus.ONGOING && (isLastEpoch || isFormerId);
+        return known.status() != TransactionStatus.ONGOING
+                && (isLastEpoch || isFormerId || known.wasEndedBy(expected));
     }
 
     /** Returns a rejection if the producer may not change the transaction, or else null. */
@@ -103,9 +107,24 @@ sealed interface ProducerSuccession {
                     "producer %d does not own transactional id %s: call initTransactions"
                             .formatted(producer.id(), request.transactionalId()));
         }
+        if (request instanceof Add add
+                && known.hasUnclaimedEpochFor(producer)
+                && !isOfOffsets(add)) {
+            // After this error, clients abort and request a new epoch.
+            return new Rejection(
+                    ErrorCode.INVALID_PRODUCER_ID_MAPPING,
+                    "epoch %d of transactional id %s ended when its transaction timed out: abort, and repeat the transaction in a new epoch"
+                            .formatted(producer.epoch(), request.transactionalId()));
+        }
         return known.isOf(producer) && Transaction.isUsable(producer.epoch())
                 ? null
                 : fenced(request, producer);
+    }
+
+    /** No error of AddOffsetsToTxn makes librdkafka request an epoch, so it would retry forever. */
+    private static boolean isOfOffsets(Add add) {
+        return add.partitions().stream()
+                .anyMatch(each -> each.topic().equals(CoordinatedTopics.CONSUMER_OFFSETS));
     }
 
     static Rejection fenced(TransactionRequest<?> request, ProducerIdentity producer) {

@@ -93,19 +93,33 @@ public record Transaction(
 
     /** The producer starts over in the epoch that the end of its last transaction gave it. */
     Transaction emptied(int newTimeoutMs, long nowMs) {
+        return emptied(newTimeoutMs, nowMs, false);
+    }
+
+    private Transaction emptied(int newTimeoutMs, long nowMs, boolean isEpochUnclaimed) {
         return new Transaction(
                 transactionalId,
                 producerId,
                 producerEpoch,
                 previousProducerId,
                 NONE,
-                lastEpoch,
+                isEpochBumped ? (short) (producerEpoch - 1) : lastEpoch,
                 newTimeoutMs,
                 TransactionStatus.EMPTY,
                 Set.of(),
                 NONE,
                 nowMs,
-                false);
+                isEpochUnclaimed);
+    }
+
+    /** The producer knows of the abort, but transaction version 1 cannot tell it the new epoch. */
+    Transaction withUnclaimedEpoch(long nowMs) {
+        return emptied(timeoutMs, nowMs, true);
+    }
+
+    /** Whether the producer must request the current epoch; see {@link #withUnclaimedEpoch}. */
+    boolean hasUnclaimedEpochFor(ProducerIdentity producer) {
+        return status == TransactionStatus.EMPTY && wasEndedBy(producer);
     }
 
     Transaction with(Collection<TopicPartition> more, long nowMs) {

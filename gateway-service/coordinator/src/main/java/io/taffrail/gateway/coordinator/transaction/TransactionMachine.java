@@ -195,9 +195,7 @@ public final class TransactionMachine
                 turn.write(TransactionWritten.of(next));
                 turn.succeed(reply, new Identified(next.next()));
             }
-            case EndTxnDecision.OfNext() -> {
-                // The producer ends a transaction that has no partition, before the markers of the
-                // last one are written.
+            case EndTxnDecision.AfterMarkers() -> {
                 Ending before = endings.find(end.transactionalId());
                 if (before == null || !before.hold(call)) {
                     turn.reject(reply, concurrent(end.transactionalId()));

@@ -218,6 +218,61 @@ class TransactionMachineTest {
         assertThat(endAsBefore(producer, true).rejection()).isEqualTo(ErrorCode.PRODUCER_FENCED);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aVersion1ProducerAbortsAfterItsTimeoutAndContinuesInANewEpoch(boolean isLastEpoch) {
+        ProducerIdentity producer = isLastEpoch ? beginLastEpoch() : begin();
+        add(producer, ORDERS);
+        shard.advance(TIMEOUT_MS);
+
+        Requested<Identified> aborted = endAsBefore(producer, false);
+        marked(due());
+        assertThat(aborted.value().producer()).isNotNull();
+        shard.reload();
+        assertThat(endAsBefore(producer, false).value().producer()).as("a retry").isNotNull();
+        assertThat(endAsBefore(producer, true).rejection()).isEqualTo(ErrorCode.PRODUCER_FENCED);
+        assertThat(
+                        add(producer, new TopicPartition(CoordinatedTopics.CONSUMER_OFFSETS, 0))
+                                .rejection())
+                .isEqualTo(ErrorCode.PRODUCER_FENCED);
+        assertThat(add(producer, BILLS).rejection())
+                .isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
+
+        ProducerIdentity next = begin(producer);
+        assertThat(begin(producer)).isEqualTo(next).isNotEqualTo(producer);
+        assertThat(add(next, BILLS).value()).isEqualTo(Done.DONE);
+        assertThat(endAsBefore(producer, false).rejection()).isNotNull();
+        assertThat(status()).isEqualTo(TransactionStatus.ONGOING);
+    }
+
+    @Test
+    void aVersion1ProducerThatIsBeingReplacedCannotAbort() {
+        ProducerIdentity replaced = begin();
+        add(replaced, ORDERS);
+        ask(new Begin(ID, TIMEOUT_MS, null, null));
+
+        Requested<Identified> aborted = endAsBefore(replaced, false);
+        marked(due());
+
+        assertThat(aborted.rejection()).isEqualTo(ErrorCode.PRODUCER_FENCED);
+    }
+
+    @Test
+    void aVersion1ProducerThatIsReplacedAfterItsTimeoutStaysFenced() {
+        ProducerIdentity replaced = begin();
+        add(replaced, ORDERS);
+        shard.advance(TIMEOUT_MS);
+        marked(due());
+        endAsBefore(replaced, false);
+
+        begin();
+
+        assertThat(endAsBefore(replaced, false).rejection()).isEqualTo(ErrorCode.PRODUCER_FENCED);
+        assertThat(add(replaced, ORDERS).rejection()).isEqualTo(ErrorCode.PRODUCER_FENCED);
+        assertThat(ask(new Begin(ID, TIMEOUT_MS, replaced, null)).rejection())
+                .isEqualTo(ErrorCode.PRODUCER_FENCED);
+    }
+
     @Test
     void onlyPartitionsOfTheOpenTransactionAreConfirmed() {
         ProducerIdentity producer = begin();
