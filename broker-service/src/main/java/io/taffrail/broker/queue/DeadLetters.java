@@ -1,5 +1,6 @@
 package io.taffrail.broker.queue;
 
+import io.taffrail.broker.queue.DeadLetterProducer.Destination;
 import io.taffrail.broker.queue.state.SharePartition.Archiving;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.scheduler.ColdReadException;
@@ -43,6 +44,7 @@ final class DeadLetters {
 
     private final Queues queues;
     private final Queue queue;
+    private final DeadLetterProducer producer = new DeadLetterProducer();
     private boolean isBusy;
     private @Nullable String problem;
 
@@ -57,7 +59,9 @@ final class DeadLetters {
 
     /** The rejection is stored first, so a dead letter's record is never delivered again. */
     void advance() {
-        List<Archiving> due = isBusy ? List.of() : queue.state().archiving(RECORDS_MAX);
+        // Later rejections may precede the letters that must be repeated.
+        int countMax = producer.unconfirmed().isEmpty() ? RECORDS_MAX : Integer.MAX_VALUE;
+        List<Archiving> due = isBusy ? List.of() : queue.state().archiving(countMax);
         if (!due.isEmpty()) {
             isBusy = true;
             queue.whenStored(error -> {
@@ -116,18 +120,45 @@ final class DeadLetters {
             retry(denied);
             return;
         }
-        int bytesMax = configs.topicInt(name, TopicConfigs.MAX_MESSAGE_BYTES);
+        var to = new Destination(topic.id(), queue.key.partition() % topic.partitions().size());
+        if (producer.canWrite(to, due)) {
+            send(topic, to, producer.unconfirmed().isEmpty() ? due : producer.unconfirmed());
+        } else {
+            requestProducerId(to);
+        }
+    }
+
+    private void requestProducerId(Destination to) {
+        var _ =
+                queues.ports
+                        .newProducerId()
+                        .get()
+                        .thenAcceptAsync(
+                                id -> {
+                                    if (id.isPresent()) {
+                                        producer.begin(id.get(), to);
+                                        resume(0);
+                                    } else {
+                                        retry("the controller has not assigned a producer id");
+                                    }
+                                },
+                                queue.partition.loop()::execute);
+    }
+
+    private void send(TopicImage topic, Destination to, List<Archiving> due) {
+        int recordsMin = Math.max(1, producer.unconfirmed().size());
+        int bytesMax = queues.configs().topicInt(topic.name(), TopicConfigs.MAX_MESSAGE_BYTES);
         var batch = new BatchWriter(Compression.NONE, Math.min(bytesMax, BATCH_BYTES_MAX));
         var loaded = new CompletableFuture<Void>();
         try {
             fill(batch, due, bytesMax, () -> loaded.complete(null));
         } catch (ColdReadException e) {
-            if (batch.recordCount() == 0) {
+            if (batch.recordCount() < recordsMin) {
                 var _ = loaded.thenRun(() -> resume(0));
                 return;
             }
         } catch (NotLoadedException e) {
-            if (batch.recordCount() == 0) {
+            if (batch.recordCount() < recordsMin) {
                 e.whenSettled(() -> resume(0));
                 return;
             }
@@ -136,24 +167,31 @@ final class DeadLetters {
             retry(String.valueOf(e.getMessage()));
             return;
         }
+        if (batch.recordCount() < recordsMin) {
+            // The settings have changed, so the same letters do not fit into a batch.
+            producer.abandon();
+            resume(0);
+            return;
+        }
         List<Archiving> written = due.subList(0, batch.recordCount());
-        var unused =
+        var _ =
                 queues.ports
                         .producer()
-                        .append(
-                                topic,
-                                queue.key.partition() % topic.partitions().size(),
-                                batch.build())
+                        .append(topic, to.partition(), producer.seal(batch, written))
                         .thenAccept(error ->
-                                queue.partition
-                                        .loop()
-                                        .execute(() -> {
-                                            if (isWritten(error)) {
-                                                finish(written, true);
-                                            } else {
-                                                retry(error.orElseThrow().message());
-                                            }
-                                        }));
+                                queue.partition.loop().execute(() -> onResponse(written, error)));
+    }
+
+    private void onResponse(List<Archiving> written, Optional<Rejection> error) {
+        if (isWritten(error)) {
+            producer.onWritten();
+            finish(written, true);
+            return;
+        }
+        if (error.orElseThrow().reason().isProducerMismatch()) {
+            producer.abandon();
+        }
+        retry(error.orElseThrow().message());
     }
 
     private static boolean isWritten(Optional<Rejection> error) {

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
  *
  * @param toBroker sends a change to the leader of its state partition
  * @param createStateTopic may be called repeatedly
+ * @param newProducerId empty if the controller provides none
  */
 public record QueuePorts(
         int localId,
@@ -31,6 +32,7 @@ public record QueuePorts(
         BiFunction<Integer, QueueStateChange, CompletableFuture<QueueStateResult>> toBroker,
         Runnable createStateTopic,
         Producer producer,
+        Supplier<CompletableFuture<Optional<Long>>> newProducerId,
         SharedPool memory,
         Supplier<AccessRules> rules,
         Unauthenticated unauthenticated) {

@@ -12,6 +12,10 @@ import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
+import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
+import io.taffrail.controller.command.ControllerCommand.PartitionName;
+import io.taffrail.controller.command.ControllerCommand.ReassignPartitions;
+import io.taffrail.controller.command.ControllerCommand.Reassignment;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -164,6 +168,45 @@ class QueueScenarioTest {
         work(2_000);
 
         assertThat(work(500)).isZero();
+    }
+
+    @Test
+    void deadLettersAreStoredOnceWhileTheirLeaderMoves() {
+        String letters = "dlq.orders";
+        create(QueueStateTopic.NAME);
+        create(letters);
+        set(ConfigResource.topic(letters), ShareConfigs.DEAD_LETTER_ENABLE, "true");
+        set(ConfigResource.group(GROUP), ShareConfigs.DEAD_LETTER_TOPIC, letters);
+        await(send(Action.CREATE, -1, -1));
+        int count = 40;
+
+        for (int i = 0; i < count; i++) {
+            int next = partition(letters).leader() % 3 + 1;
+            var name = new PartitionName(letters, 0);
+            var order = new Reassignment(name, List.of(next, next % 3 + 1, (next + 1) % 3 + 1));
+            world.controllers().propose(new ReassignPartitions(true, List.of(order)), _ -> {});
+            pass(500 * MS);
+            var _ = send(Action.REJECT, await(fetch()).getFirst(), -1);
+            pass(i * MS / 2);
+            world.controllers().propose(new ElectLeaders(false, List.of(name)), _ -> {});
+            pass(1_500 * MS);
+            assertThat(partition(letters).leader()).isEqualTo(next);
+        }
+
+        assertThat(
+                        world.broker(partition(letters).leader())
+                                .incarnation()
+                                .partitions()
+                                .find(letters, 0)
+                                .view()
+                                .highWatermark())
+                .isEqualTo(count);
+    }
+
+    private void set(ConfigResource resource, String name, String value) {
+        var edit = new ConfigEdit(name, ConfigEdit.Operation.SET, value);
+        world.controllers().propose(new AlterConfigs(resource, List.of(edit), false), _ -> {});
+        pass(1_000 * MS);
     }
 
     /** The stored entry is from before the controller was restored from a backup. */

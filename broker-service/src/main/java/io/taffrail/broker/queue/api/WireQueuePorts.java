@@ -17,6 +17,7 @@ import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.api.ProducerIdAllocator;
 import io.taffrail.protocol.api.TopicCreation;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.Lane;
@@ -68,6 +69,7 @@ public final class WireQueuePorts {
             SharedPool memory,
             Clock clock) {
         var wire = new WireQueuePorts(client, link);
+        var ids = new ProducerIdAllocator(nodeId, link);
         var queues =
                 new Queues(
                         partitions,
@@ -79,6 +81,7 @@ public final class WireQueuePorts {
                                 wire::change,
                                 wire::createStateTopic,
                                 wire::produce,
+                                () -> ids.next().handle((id, _) -> Optional.ofNullable(id)),
                                 memory,
                                 rules,
                                 unauthenticated));

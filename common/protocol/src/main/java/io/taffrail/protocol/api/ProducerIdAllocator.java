@@ -30,7 +30,7 @@ public final class ProducerIdAllocator {
     }
 
     /** Completes with a new id, or fails if the controller does not provide a block. */
-    synchronized CompletableFuture<Long> next() {
+    public synchronized CompletableFuture<Long> next() {
         if (nextId < endId) {
             return CompletableFuture.completedFuture(nextId++);
         }
