@@ -10,7 +10,8 @@ import java.nio.ByteBuffer;
 
 /**
  * Finds the matching records in fetched batches. It scans the bytes of a whole batch first, and
- * examines individual records only in a batch that may have a match. Not thread-safe.
+ * tests individual records only if those may have a match, or if a record has a schema. Not
+ * thread-safe.
  */
 final class BatchSearch implements AutoCloseable {
 
@@ -83,15 +84,11 @@ final class BatchSearch implements AutoCloseable {
             boolean isWanted = mayMatch();
             boolean hasMore = true;
             while (hasMore && reader.next(turn::acquireFor)) {
-                if (!isWanted) {
-                    isWanted = matcher.isEncoded(reader);
-                    if (!isWanted && reader.valueLength() >= 0) {
-                        break;
-                    }
-                }
+                // The bytes of a record with a schema do not show whether it matches.
+                isWanted = isWanted || matcher.isEncoded(reader);
                 long offset = reader.offset();
                 hasMore = offset < to;
-                if (hasMore && offset >= from && matcher.matches(reader)) {
+                if (isWanted && hasMore && offset >= from && matcher.matches(reader)) {
                     boolean continues = match.found(reader);
                     next = offset + 1;
                     if (!continues) {

@@ -7,6 +7,7 @@ import io.taffrail.gateway.filter.Condition;
 import io.taffrail.gateway.filter.ConditionParser;
 import io.taffrail.gateway.filter.RecordMatcher;
 import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.schema.MemorySchemas;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -67,6 +68,25 @@ class BatchSearchTest {
         ByteBuffer joined = ByteBuffer.allocate(all.stream().mapToInt(ByteBuffer::limit).sum());
         all.forEach(joined::put);
         return joined.flip();
+    }
+
+    @Test
+    void aRecordWithASchemaIsFoundBehindAPlainOne() throws Exception {
+        var schemas = new MemorySchemas();
+        int id =
+                schemas.add(
+                        "t-value", "{\"type\":\"enum\",\"name\":\"City\",\"symbols\":[\"Oslo\"]}");
+        var writer = new BatchWriter(Compression.NONE, 1 << 20);
+        writer.append(1, null, bytes("plain"), List.of());
+        writer.append(1, null, ByteBuffer.allocate(6).putInt(1, id).array(), List.of());
+        List<Long> found = new ArrayList<>();
+
+        try (var search =
+                new BatchSearch(new RecordMatcher(conditions(List.of("oslo")), schemas, "t"))) {
+            search.search(writer.build(), 0, 2, record -> found.add(record.offset()));
+        }
+
+        assertThat(found).containsExactly(1L);
     }
 
     @Test
