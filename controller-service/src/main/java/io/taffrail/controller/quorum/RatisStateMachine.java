@@ -8,12 +8,14 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestInputStream;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -174,7 +176,8 @@ final class RatisStateMachine extends BaseStateMachine {
         }
         File file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
         write(file.toPath(), ImageCodec.encode(state.image().atIndex(last.getIndex())));
-        MD5Hash hash = MD5FileUtil.computeAndSaveMd5ForFile(file);
+        MD5Hash hash = md5Of(file.toPath());
+        MD5FileUtil.saveMD5File(file, hash);
         storage.updateLatestSnapshot(
                 new SingleFileSnapshotInfo(new FileInfo(file.toPath(), hash), last));
         return last.getIndex();
@@ -223,7 +226,7 @@ final class RatisStateMachine extends BaseStateMachine {
         MD5Hash saved = snapshot.getFile().getFileDigest();
         // Ratis' verifySavedMD5 would only compare the saved digest with the file that it was read
         // from.
-        if (saved != null && !saved.equals(MD5FileUtil.computeMd5ForFile(path.toFile()))) {
+        if (saved != null && !saved.equals(md5Of(path))) {
             throw new CorruptedFileException(
                     path.toFile(), "its MD5 does not match the stored checksum");
         }
@@ -255,5 +258,13 @@ final class RatisStateMachine extends BaseStateMachine {
         }
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
         Disk.real().syncDirectory(path.toAbsolutePath().resolveSibling(""));
+    }
+
+    /** Ratis would map the file, which FUSE with {@code direct_io} does not allow. */
+    private static MD5Hash md5Of(Path file) throws IOException {
+        try (var in = new DigestInputStream(Files.newInputStream(file), MD5FileUtil.newMD5())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return MD5Hash.newInstance(in.getMessageDigest().digest());
+        }
     }
 }
