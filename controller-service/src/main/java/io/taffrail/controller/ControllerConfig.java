@@ -11,6 +11,7 @@ import java.util.Map;
  * @param port its port; 0 picks a free one, and {@link #NO_LISTENER} leaves listening to another
  *     service of the process
  * @param sessionTimeoutMs the time without heartbeats after which a node is considered dead
+ * @param fencesOnDisconnect whether a closed connection ends a session
  * @param followedEventsMax the number of events retained for nodes that follow the log; a node that
  *     is further behind gets the whole image
  * @param brokerDefaults broker settings, such as {@code num.partitions}, that apply unless they are
@@ -21,6 +22,7 @@ public record ControllerConfig(
         String host,
         int port,
         long sessionTimeoutMs,
+        boolean fencesOnDisconnect,
         int followedEventsMax,
         Map<String, String> brokerDefaults) {
 
@@ -48,6 +50,6 @@ public record ControllerConfig(
 
     /** A single controller with the default limits. */
     public static ControllerConfig alone(QuorumConfig quorum, int port) {
-        return new ControllerConfig(quorum, "127.0.0.1", port, 2_000, 50_000, Map.of());
+        return new ControllerConfig(quorum, "127.0.0.1", port, 2_000, true, 50_000, Map.of());
     }
 }

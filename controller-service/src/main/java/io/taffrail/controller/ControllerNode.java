@@ -70,7 +70,9 @@ public final class ControllerNode implements AutoCloseable {
         this.loop = loop;
         this.clock = clock;
         var feed = new EntryFeed(config.followedEventsMax());
-        this.watch = new NodeWatch(log, loop, clock, config.sessionTimeoutMs());
+        this.watch =
+                new NodeWatch(
+                        log, loop, clock, config.sessionTimeoutMs(), config.fencesOnDisconnect());
         this.access = new NodeAccess(config.brokerDefaults());
         log.listen(feed);
         log.listen(new AccessUpdater());

@@ -30,7 +30,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     plus up to 50% of random jitter; at least 100 ms. With 700 ms, a new leader is elected within
  *     2 s; a shorter timeout detects failures sooner, a longer one tolerates longer pauses
  * @param sessionTimeout how long to wait for a heartbeat before a broker or gateway is considered
- *     dead; at least 100 ms; a closed connection takes effect immediately
+ *     dead; at least 100 ms
+ * @param fenceOnDisconnect whether a node is considered dead as soon as its connection closes. Set
+ *     it to false if a proxy, such as the sidecar of a service mesh, can close the connections of
+ *     healthy nodes; a crash is then detected after the session timeout
  * @param snapshotEntries the number of commands after which a snapshot replaces the log; at least
  *     1; lower values start faster, higher values write less
  * @param followedEventsMax the number of events kept in memory for nodes that follow the metadata;
@@ -50,6 +53,7 @@ public record ControllerProperties(
         @DefaultValue("false") boolean joinable,
         @DefaultValue("700ms") Duration electionTimeout,
         @DefaultValue("2s") Duration sessionTimeout,
+        @DefaultValue("true") boolean fenceOnDisconnect,
         @DefaultValue("10000") long snapshotEntries,
         @DefaultValue("50000") int followedEventsMax,
         @Nullable Path firstUsersFile,
@@ -127,6 +131,12 @@ public record ControllerProperties(
 
     ControllerConfig controller() {
         return new ControllerConfig(
-                quorum(), host, kafkaPort, sessionTimeoutMs(), followedEventsMax, brokerDefaults);
+                quorum(),
+                host,
+                kafkaPort,
+                sessionTimeoutMs(),
+                fenceOnDisconnect,
+                followedEventsMax,
+                brokerDefaults);
     }
 }

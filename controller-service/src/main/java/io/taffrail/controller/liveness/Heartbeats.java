@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the time and connection of each node's last heartbeat. A closed connection counts as an
- * expired session, because a crash closes it immediately. Only the node's latest connection counts,
- * because an old one may close long after the node has reconnected.
+ * Tracks the time and connection of each node's last heartbeat. By default, a closed connection
+ * counts as an expired session, because a crash closes it immediately. Only the node's latest
+ * connection counts, because an old one may close long after the node has reconnected.
  *
  * <p>Times come from a monotonic clock, so that a change of the wall clock fences no node.
  */
@@ -37,6 +37,7 @@ public final class Heartbeats {
     private static final int SILENT_SESSIONS_MAX = 2;
 
     private final long sessionTimeoutMs;
+    private final boolean fencesOnDisconnect;
     private final Map<Integer, Session> sessions = new HashMap<>();
 
     /** The nodes whose session began with the election, and that have sent no heartbeat since. */
@@ -57,7 +58,8 @@ public final class Heartbeats {
     public record Heartbeat(
             int nodeId, long epoch, long appliedIndex, boolean wantsFence, boolean wantsShutdown) {}
 
-    public Heartbeats(long sessionTimeoutMs) {
+    public Heartbeats(long sessionTimeoutMs, boolean fencesOnDisconnect) {
+        this.fencesOnDisconnect = fencesOnDisconnect;
         this.sessionTimeoutMs = sessionTimeoutMs;
     }
 
@@ -163,7 +165,7 @@ public final class Heartbeats {
         if (session == null || !connection.equals(session.connection())) {
             return Optional.empty();
         }
-        if (nowMs < graceUntilMs) {
+        if (nowMs < graceUntilMs || !fencesOnDisconnect) {
             sessions.put(nodeId, new Session(session.epoch(), session.lastHeartbeatMs(), null));
             return Optional.empty();
         }

@@ -44,11 +44,16 @@ public final class NodeWatch implements MetadataLog.Listener {
 
     private volatile boolean retired;
 
-    public NodeWatch(MetadataLog log, Loop loop, Clock clock, long sessionTimeoutMs) {
+    public NodeWatch(
+            MetadataLog log,
+            Loop loop,
+            Clock clock,
+            long sessionTimeoutMs,
+            boolean fencesOnDisconnect) {
         this.log = log;
         this.loop = loop;
         this.clock = clock;
-        this.heartbeats = new Heartbeats(sessionTimeoutMs);
+        this.heartbeats = new Heartbeats(sessionTimeoutMs, fencesOnDisconnect);
         this.checkMs = Math.clamp(sessionTimeoutMs / CHECKS_PER_SESSION, 1, CHECK_MS_MAX);
     }
 

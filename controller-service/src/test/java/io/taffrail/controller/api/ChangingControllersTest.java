@@ -139,6 +139,7 @@ class ChangingControllersTest {
                                 "127.0.0.1",
                                 0,
                                 30_000,
+                                true,
                                 1_000,
                                 Map.of()),
                         of,

@@ -44,6 +44,7 @@ final class LoneController implements BeforeEachCallback, AfterEachCallback {
                                 "127.0.0.1",
                                 0,
                                 sessionTimeoutMs,
+                                true,
                                 1_000,
                                 settings),
                         new LocalMetadataLog(Clock.system(), 1),

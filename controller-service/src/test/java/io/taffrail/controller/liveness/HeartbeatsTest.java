@@ -22,7 +22,7 @@ class HeartbeatsTest {
 
     private static final long EPOCH = 5;
 
-    private final Heartbeats heartbeats = new Heartbeats(2_000);
+    private final Heartbeats heartbeats = new Heartbeats(2_000, true);
     private final MetadataImage fenced =
             MetadataImage.EMPTY.evolve(
                     new NodeRegistered(
@@ -115,6 +115,16 @@ class HeartbeatsTest {
 
         assertThat(heartbeats.closed(alive, 1, "connection", 1_200))
                 .contains(new FenceNode(1, EPOCH));
+    }
+
+    @Test
+    void behindAProxyOnlySilenceFencesANode() {
+        var proxied = new Heartbeats(2_000, false);
+        proxied.onHeartbeat(1, EPOCH, "connection", 1_000);
+
+        assertThat(proxied.closed(alive, 1, "connection", 1_200)).isEmpty();
+        assertThat(proxied.expired(alive, 2_999)).isEmpty();
+        assertThat(proxied.expired(alive, 3_000)).containsExactly(new FenceNode(1, EPOCH));
     }
 
     @Test

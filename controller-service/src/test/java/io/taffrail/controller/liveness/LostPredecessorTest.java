@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The controller of joined node 2 is elected at time 0, after that of node 1. */
 class LostPredecessorTest {
 
-    private final Heartbeats heartbeats = new Heartbeats(2_000);
+    private final Heartbeats heartbeats = new Heartbeats(2_000, true);
     private MetadataImage image = MetadataImage.EMPTY;
 
     @BeforeEach

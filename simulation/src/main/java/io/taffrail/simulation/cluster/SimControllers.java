@@ -72,7 +72,7 @@ public final class SimControllers {
         var log = new Log();
         var loop = new SimLoop(process, Integer.MAX_VALUE);
         var feed = new EntryFeed(FOLLOWED_EVENTS_MAX);
-        var watch = new NodeWatch(log, loop, clock, SESSION_MS);
+        var watch = new NodeWatch(log, loop, clock, SESSION_MS, true);
         log.listen(feed);
         log.listen(watch);
         var sockets = new SimTransport(network, ID, process, () -> "controller");

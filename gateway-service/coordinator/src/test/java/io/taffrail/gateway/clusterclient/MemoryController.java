@@ -83,7 +83,7 @@ final class MemoryController implements MetadataLog {
         this.loops = loops;
         this.loop = loops.newLoop();
         var feed = new EntryFeed(10_000);
-        var watch = new NodeWatch(this, loop, STOPPED, SESSION_MS);
+        var watch = new NodeWatch(this, loop, STOPPED, SESSION_MS, true);
         listen(feed);
         listen(watch);
         var router =
