@@ -173,7 +173,11 @@ final class SocketTransport implements Transport {
                     loop,
                     peerSecurity,
                     peerSecurity.newSslHandler(address.host(), address.port()));
-        } catch (UnknownHostException | RuntimeException e) {
+        } catch (UnknownHostException e) {
+            connection.closeBecause(
+                    "cannot be reached, because its host name does not resolve: check DNS and the node's advertised address",
+                    e);
+        } catch (RuntimeException e) {
             connection.closeBecause("cannot be reached", e);
         }
     }
