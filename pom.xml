@@ -132,7 +132,7 @@
 
       <!-- Pinned ahead of Boot's bill of materials: the wire codec decides what we can speak. -->
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
-      <!-- Those that kafka-clients brings; named because the gateway hashes keys with the one and unpacks HTTP bodies with the other. -->
+      <!-- Those that kafka-clients brings; named because the nodes also call them directly. -->
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.16.0</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.6.0-3</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.12</version></dependency>

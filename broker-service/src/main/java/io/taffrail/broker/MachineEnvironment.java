@@ -10,6 +10,7 @@ import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.directory.ThreadedCommit;
 import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.scheduler.ColdReads;
 import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.broker.storage.scheduler.Scheduling;
 import io.taffrail.broker.storage.volume.OpenFiles;
@@ -61,7 +62,7 @@ public record MachineEnvironment(
 
     private static final Logger LOG = LoggerFactory.getLogger(MachineEnvironment.class);
     private static final int MAILBOX_LIMIT = 100_000;
-    private static final int READERS_MAX = 16;
+
     private static final long ERASE_MS = 30_000;
     private static final long IDLE_THREAD_MS = 2_000;
 
@@ -146,8 +147,8 @@ public record MachineEnvironment(
     private static Executor newReaders(DiskActivity activity) {
         var threads =
                 new ThreadPoolExecutor(
-                        READERS_MAX,
-                        READERS_MAX,
+                        ColdReads.WORKERS,
+                        ColdReads.WORKERS,
                         IDLE_THREAD_MS,
                         TimeUnit.MILLISECONDS,
                         new LinkedBlockingQueue<>(),

@@ -1,6 +1,7 @@
 package io.taffrail.broker.api;
 
 import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.ColdReader;
 import io.taffrail.broker.storage.scheduler.ColdReads;
 import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.broker.storage.scheduler.DiskWork;
@@ -10,12 +11,12 @@ import java.util.List;
 
 /** The reads of one fetch that wait for the disk. Confined to the connection's event loop. */
 final class FetchLoads {
-    /** Enough to keep a disk busy. More would only make the loads of other clients wait. */
-    private static final int LOADS_MAX = 8;
+    /** Enough to keep a disk busy, however small the response is. */
+    private static final int LOADS_MIN = 8;
 
     private final Runnable onLoaded;
     private final List<ColdReads> disks = new ArrayList<>();
-    private final boolean hasSession;
+
     private final int responseBytesMax;
     private int pending;
     private long pendingBytes;
@@ -24,8 +25,8 @@ final class FetchLoads {
     /**
      * @param onLoaded runs on any thread when a load has ended
      */
-    FetchLoads(boolean hasSession, int responseBytesMax, Runnable onLoaded) {
-        this.hasSession = hasSession;
+    FetchLoads(int responseBytesMax, Runnable onLoaded) {
+
         this.responseBytesMax = responseBytesMax;
         this.onLoaded = onLoaded;
     }
@@ -54,20 +55,18 @@ final class FetchLoads {
     /** See {@link ColdReads#attempt}. */
     <T> T attempt(
             ColdReads disk,
+            ColdReader reader,
             Object key,
             int bytes,
             DiskActivity activity,
             DiskWork<T> read,
             DiskWork<?> load)
             throws IOException {
-        // Only a session rotates its partitions. Without one, the later ones would starve.
-        if (pending >= LOADS_MAX
-                && (hasSession || pendingBytes >= responseBytesMax)
-                && !activity.isLive()) {
+        if (pending >= LOADS_MIN && pendingBytes >= responseBytesMax && !activity.isLive()) {
             throw new ColdReadException();
         }
         try {
-            return disk.attempt(key, activity, read, load, onLoaded);
+            return disk.attempt(reader, key, activity, read, load, onLoaded);
         } catch (ColdReadException e) {
             pending++;
             pendingBytes += bytes;

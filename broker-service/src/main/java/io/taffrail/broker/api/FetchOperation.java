@@ -17,6 +17,7 @@ import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.FetchModes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,18 +39,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FetchOperation {
 
-    /**
-     * The maximum response size regardless of the request, like Kafka's broker setting
-     * fetch.max.bytes.
-     */
-    private static final int RESPONSE_BYTES_MAX = 55 * 1024 * 1024;
-
-    private static final int REMOTE_BYTES_MAX = 8 << 20;
     private static final int WAIT_MS_MAX = 60_000;
     private static final int CURRENT_LEADER_FROM = 12;
-
-    /** The number of partitions that return records while slow clients hold all response memory. */
-    private static final int SHORT_RESPONSE_PARTITIONS = 8;
 
     private final Exchange exchange;
     private final FetchRequestData request;
@@ -89,10 +80,9 @@ final class FetchOperation {
         this.partitions = partitions;
         this.loads =
                 new FetchLoads(
-                        isSessionCached,
-                        Math.clamp(request.maxBytes(), 0, RESPONSE_BYTES_MAX),
+                        Math.clamp(request.maxBytes(), 0, ResponseRoom.BYTES_MAX),
                         () -> wake(isLoaded, this::onLoaded));
-        this.partitionRead = new PartitionRead(partitions, replicas, loads);
+        this.partitionRead = new PartitionRead(partitions, replicas, loads, exchange);
         this.reader = Reader.of(request, exchange.version(), exchange.isFromNode());
         this.throttle = throttle;
         this.clock = clock;
@@ -142,7 +132,7 @@ final class FetchOperation {
 
     /** A gateway first asks this way, on a connection that must not wait for the disk. */
     private boolean isCachedOnly() {
-        return exchange.isFromNode() && request.minBytes() == 0;
+        return exchange.isFromNode() && request.minBytes() == FetchModes.MIN_BYTES_CACHED_ONLY;
     }
 
     private Outcome readAll() {
@@ -177,7 +167,9 @@ final class FetchOperation {
     /** The result of reading the partitions once. */
     private static final class Outcome {
         final Map<Position, PartitionData> data = new LinkedHashMap<>();
+        @Nullable DownloadPlan downloads;
         int bytes;
+        long availableBytes;
         boolean mustRespond;
         boolean isThrottled;
         boolean isPartlyDenied;
@@ -190,96 +182,117 @@ final class FetchOperation {
         Access access = exchange.access();
         // Check on every read: another connection of the client may have used the quota in the
         // meantime.
-        int quotaBytes = exchange.quota().fetchBytesLeft();
-        int bytesLeft = Math.min(Math.min(request.maxBytes(), quotaBytes), RESPONSE_BYTES_MAX);
-        int partitionsLeft =
-                exchange.isShortOfMemory() ? SHORT_RESPONSE_PARTITIONS : positions.size();
-        // Downloaded records are copied into the response, whereas local ones are sent from their
-        // file.
-        int remoteBytesLeft = exchange.isShortOfMemory() ? 0 : REMOTE_BYTES_MAX;
-        long availableBytes = 0;
-        DownloadPlan downloads = null;
+        var room =
+                new ResponseRoom(
+                        request.maxBytes(),
+                        exchange.quota().fetchBytesLeft(),
+                        exchange.isShortOfMemory());
         for (Position position : positions) {
-            Partition found = find(position.key);
-            boolean isAllowed = isAllowed(access, position.key, found);
-            outcome.isPartlyDenied |= !isAllowed;
-            Partition partition = isAllowed ? found : null;
-            boolean isQuotaExceeded =
-                    isThrottled(position, partition) && throttle.isLeaderQuotaExhausted();
-            outcome.isThrottled |= isQuotaExceeded;
-            // Without minOneBatch, a batch larger than the limits could never be read.
-            boolean minOneBatch = outcome.bytes == 0 && !isQuotaExceeded && quotaBytes > 0;
-            if (partition != null) {
-                position.watch(partition, reader.isReplica());
-            }
-            FetchPartition requested = position.requested;
-            TieredLog tiered = tieredLog(partition);
-            boolean isRemote = isRemote(tiered, requested);
-            boolean hasRoom = !isQuotaExceeded && !(isRemote && remoteBytesLeft <= 0);
-            PartitionData data =
-                    partitionRead.read(
-                            requested,
-                            partition,
-                            partition != null
-                                    ? Errors.NONE
-                                    : isAllowed
-                                            ? missing(position.key)
-                                            : Errors.TOPIC_AUTHORIZATION_FAILED,
-                            hasRoom
-                                    ? Math.max(
-                                            0, Math.min(bytesLeft, requested.partitionMaxBytes()))
-                                    : 0,
-                            minOneBatch,
-                            reader,
-                            (matched, view) -> reportFollowerProgress(position, matched, view));
-            if (partitionRead.isCold() && isCachedOnly()) {
-                data = PartitionRead.empty(requested);
-            }
-            if (tiered != null && partitionRead.hasReachedLog()) {
-                downloads = downloads == null ? new DownloadPlan() : downloads;
-                downloads.add(tiered, requested.fetchOffset());
-            }
-            int bytes = data.records().sizeInBytes();
-            remoteBytesLeft -= isRemote ? bytes : 0;
-            bytesLeft = bytes > 0 && --partitionsLeft == 0 ? 0 : bytesLeft - bytes;
-            // As in Kafka, fetch.min.bytes is compared with the available bytes, not with those
-            // that fit.
-            long available =
-                    isQuotaExceeded || data.highWatermark() < 0
-                            ? 0
-                            : partitionRead.availableBytes();
-            availableBytes +=
-                    available == LogSlice.MORE_SEGMENTS
-                            ? Integer.MAX_VALUE
-                            : Math.max(bytes, Math.min(available, requested.partitionMaxBytes()));
-            outcome.bytes += bytes;
-            // Clients retry at once, so an outage of the object store is reported when the wait
-            // ends.
-            outcome.mustRespond |=
-                    (data.errorCode() != Errors.NONE.code() && !partitionRead.isStoreUnavailable())
-                            || data.divergingEpoch().epoch() >= 0
-                            || data.preferredReadReplica() >= 0
-                            || lacksLogStartOffset(position, data)
-                            || hasUpdateForFollowerReads(partition, position, data);
-            outcome.data.put(position, data);
-            // A partition may still have data if its log is being opened or the response had no
-            // room for it.
-            boolean isKnown =
-                    partition != null
-                            && data.highWatermark() >= 0
-                            && minOneBatch
-                            && !partitionRead.isPending();
-            if (isKnown && !hasUpdate(position, data)) {
-                session.markIdle(position);
+            Partition partition = find(position.key);
+            if (!isAllowed(access, position.key, partition)) {
+                outcome.isPartlyDenied = true;
+                reject(position, Errors.TOPIC_AUTHORIZATION_FAILED, outcome);
+            } else if (partition == null) {
+                reject(position, missing(position.key), outcome);
+            } else {
+                readPartition(position, partition, room, outcome);
             }
         }
-        if (downloads != null && request.maxWaitMs() < 0) {
-            downloads.readAhead();
-        } else if (downloads != null) {
-            downloads.start();
+        if (outcome.downloads != null) {
+            download(outcome.downloads);
         }
-        outcome.mustRespond |= availableBytes >= request.minBytes();
+        outcome.mustRespond |= outcome.availableBytes >= request.minBytes();
         return outcome;
+    }
+
+    private static void reject(Position position, Errors error, Outcome outcome) {
+        outcome.data.put(
+                position, PartitionRead.empty(position.requested).setErrorCode(error.code()));
+        outcome.mustRespond = true;
+    }
+
+    private void readPartition(
+            Position position, Partition partition, ResponseRoom room, Outcome outcome) {
+        position.watch(partition, reader.isReplica());
+        FetchPartition requested = position.requested;
+        TieredLog tiered = tieredLog(partition);
+        boolean isRemote = isRemote(tiered, requested);
+        boolean isHeldBack = isThrottled(position, partition) && throttle.isLeaderQuotaExhausted();
+        boolean minOneBatch = !isHeldBack && room.takesAnyBatch();
+        int bytesMax = isHeldBack ? 0 : room.bytesFor(requested.partitionMaxBytes(), isRemote);
+
+        PartitionData data = readLog(position, partition, bytesMax, minOneBatch);
+
+        int bytes = data.records().sizeInBytes();
+        room.take(bytes, isRemote);
+        outcome.data.put(position, data);
+        outcome.bytes += bytes;
+        outcome.availableBytes += isHeldBack ? 0 : availableBytes(requested, data);
+        outcome.isThrottled |= isHeldBack;
+        outcome.mustRespond |= isUrgent(position, partition, data);
+        if (tiered != null && partitionRead.hasReachedLog()) {
+            planDownload(tiered, requested, outcome);
+        }
+        // Without room in the response, a read does not show whether there are records.
+        if (minOneBatch && isUpToDate(position, data)) {
+            session.markIdle(position);
+        }
+    }
+
+    private PartitionData readLog(
+            Position position, Partition partition, int bytesMax, boolean minOneBatch) {
+        PartitionData data =
+                partitionRead.read(
+                        position.requested,
+                        partition,
+                        bytesMax,
+                        minOneBatch,
+                        reader,
+                        (matched, view) -> reportFollowerProgress(position, matched, view));
+        return partitionRead.isCold() && isCachedOnly()
+                ? PartitionRead.empty(position.requested)
+                : data;
+    }
+
+    /** As in Kafka, fetch.min.bytes is compared with these, not with the bytes that fit. */
+    private long availableBytes(FetchPartition requested, PartitionData data) {
+        long available = data.highWatermark() < 0 ? 0 : partitionRead.availableBytes();
+        return available == LogSlice.MORE_SEGMENTS
+                ? Integer.MAX_VALUE
+                : Math.max(
+                        data.records().sizeInBytes(),
+                        Math.min(available, requested.partitionMaxBytes()));
+    }
+
+    /** Clients retry at once, so an outage of the object store is reported when the wait ends. */
+    private boolean isUrgent(Position position, Partition partition, PartitionData data) {
+        return (data.errorCode() != Errors.NONE.code() && !partitionRead.isStoreUnavailable())
+                || data.divergingEpoch().epoch() >= 0
+                || data.preferredReadReplica() >= 0
+                || lacksLogStartOffset(position, data)
+                || hasUpdateForFollowerReads(partition, position, data);
+    }
+
+    /** A log that is being opened or loaded may still have records. */
+    private boolean isUpToDate(Position position, PartitionData data) {
+        return data.highWatermark() >= 0
+                && !partitionRead.isPending()
+                && !hasUpdate(position, data);
+    }
+
+    private static void planDownload(TieredLog log, FetchPartition requested, Outcome outcome) {
+        if (outcome.downloads == null) {
+            outcome.downloads = new DownloadPlan();
+        }
+        outcome.downloads.add(log, requested.fetchOffset());
+    }
+
+    private void download(DownloadPlan plan) {
+        if (request.maxWaitMs() <= FetchModes.WAIT_MS_NO_DOWNLOAD) {
+            plan.readAhead();
+        } else {
+            plan.start();
+        }
     }
 
     /**
@@ -327,8 +340,8 @@ final class FetchOperation {
     }
 
     /** Whether the replica is still catching up and subject to the replication throttle. */
-    private boolean isThrottled(Position position, @Nullable Partition partition) {
-        if (partition == null || !reader.isReplica()) {
+    private boolean isThrottled(Position position, Partition partition) {
+        if (!reader.isReplica()) {
             return false;
         }
         PartitionView view = partition.view();
@@ -343,9 +356,8 @@ final class FetchOperation {
 
     /** Consumers of this follower can read only up to the high watermark that it knows. */
     private boolean hasUpdateForFollowerReads(
-            @Nullable Partition partition, Position position, PartitionData data) {
+            Partition partition, Position position, PartitionData data) {
         return reader.isReplica()
-                && partition != null
                 && partition.pendingReplicaFetches().hasReaders()
                 && position.hasUpdate(data);
     }

@@ -77,13 +77,7 @@ final class ListOffsetsHandler implements ApiHandler {
             for (ListOffsetsPartition requested : topic.partitions()) {
                 var partitionResponse = unknown(requested);
                 topicResponse.partitions().add(partitionResponse);
-                results.add(
-                        fill(
-                                partitionResponse,
-                                topic.name(),
-                                requested,
-                                request,
-                                exchange.version()));
+                results.add(fill(partitionResponse, topic.name(), requested, request, exchange));
             }
         }
         CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
@@ -103,7 +97,8 @@ final class ListOffsetsHandler implements ApiHandler {
             String topic,
             ListOffsetsPartition requested,
             ListOffsetsRequestData request,
-            short version) {
+            Exchange exchange) {
+        short version = exchange.version();
         Partition partition = partitions.find(topic, requested.partitionIndex());
         if (partition == null) {
             partitionResponse.setErrorCode(
@@ -116,6 +111,7 @@ final class ListOffsetsHandler implements ApiHandler {
             return CompletableFuture.completedFuture(null);
         }
         return RemoteLookup.run(
+                        exchange,
                         partition,
                         request.timeoutMs(),
                         view -> lookUp(partition, view, requested, request))

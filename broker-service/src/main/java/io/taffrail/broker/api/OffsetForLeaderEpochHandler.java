@@ -48,7 +48,7 @@ final class OffsetForLeaderEpochHandler implements ApiHandler {
             for (OffsetForLeaderPartition requested : topic.partitions()) {
                 var result = new EpochEndOffset().setPartition(requested.partition());
                 topicResult.partitions().add(result);
-                results.add(fill(result, topic.topic(), requested));
+                results.add(fill(exchange, result, topic.topic(), requested));
             }
         }
         CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
@@ -56,14 +56,17 @@ final class OffsetForLeaderEpochHandler implements ApiHandler {
     }
 
     private CompletableFuture<?> fill(
-            EpochEndOffset result, String topic, OffsetForLeaderPartition requested) {
+            Exchange exchange,
+            EpochEndOffset result,
+            String topic,
+            OffsetForLeaderPartition requested) {
         Partition partition = partitions.find(topic, requested.partition());
         if (partition == null) {
             result.setErrorCode(
                     ErrorTable.code(partitions.notFoundError(topic, requested.partition())));
             return CompletableFuture.completedFuture(null);
         }
-        return RemoteLookup.run(partition, view -> lookUp(partition, view, requested))
+        return RemoteLookup.run(exchange, partition, view -> lookUp(partition, view, requested))
                 .handle((found, failure) ->
                         failure != null
                                 ? result.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code())

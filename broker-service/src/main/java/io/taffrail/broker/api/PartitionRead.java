@@ -27,8 +27,10 @@ import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.kernel.disk.SharedChannel;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.wire.ErrorDetail;
 import io.taffrail.protocol.wire.JoinedRecords;
 import io.taffrail.protocol.wire.RegionRecords;
@@ -57,6 +59,7 @@ final class PartitionRead {
     private final Partitions partitions;
     private final ReadReplicas replicas;
     private final FetchLoads loads;
+    private final Exchange exchange;
 
     private long availableBytes;
     private boolean isStoreUnavailable;
@@ -74,21 +77,20 @@ final class PartitionRead {
 
     private record Load(PartitionId partition, long offset, int bytes, boolean isReadCommitted) {}
 
-    PartitionRead(Partitions partitions, ReadReplicas replicas, FetchLoads loads) {
+    PartitionRead(
+            Partitions partitions, ReadReplicas replicas, FetchLoads loads, Exchange exchange) {
+        this.exchange = exchange;
         this.loads = loads;
         this.partitions = partitions;
         this.replicas = replicas;
     }
 
     /**
-     * @param partition null if it is not on this broker
-     * @param missing the error to return in that case
      * @param onLogMatched called if a follower's log matches the leader's up to its fetch offset
      */
     PartitionData read(
             FetchPartition requested,
-            @Nullable Partition partition,
-            Errors missing,
+            Partition partition,
             int maxBytes,
             boolean minOneBatch,
             Reader reader,
@@ -99,9 +101,7 @@ final class PartitionRead {
         isPending = false;
         isCold = false;
         hasReachedLog = false;
-        if (partition == null) {
-            return data.setErrorCode(missing.code());
-        }
+
         PartitionView view = partition.view();
         if (view == null) {
             // The log is being opened; pending fetches are woken when it is ready.
@@ -245,12 +245,8 @@ final class PartitionRead {
         long from = requested.fetchOffset();
         hasReachedLog = true;
         try {
-            DiskActivity activity =
-                    !reader.isReplica()
-                            ? view.log().activityAt(from)
-                            : from < view.highWatermark()
-                                    ? DiskActivity.CATCH_UP
-                                    : DiskActivity.TAIL_READ;
+            String topic = partition.id().topic();
+            DiskActivity activity = activity(topic, view, reader, from);
             int loadBytes = loads.bytesFor(requested.partitionMaxBytes());
             ColdReads disk = view.log().coldReads();
             DiskWork<Found> read =
@@ -261,6 +257,7 @@ final class PartitionRead {
                             ? disk.ifCached(read)
                             : loads.attempt(
                                     disk,
+                                    ConnectedReader.of(exchange, topic),
                                     new Load(
                                             partition.id(),
                                             from,
@@ -298,6 +295,15 @@ final class PartitionRead {
             LOG.error("cannot read {} from {}", partition.id(), requested.fetchOffset(), e);
             return data.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
         }
+    }
+
+    private DiskActivity activity(String topic, PartitionView view, Reader reader, long from) {
+        if (reader.isReplica()) {
+            return from < view.highWatermark() ? DiskActivity.CATCH_UP : DiskActivity.TAIL_READ;
+        }
+        // Live requests wait while a node loads its state.
+        boolean loadsState = exchange.isFromNode() && StateTopics.contains(topic);
+        return loadsState ? DiskActivity.TAIL_READ : view.log().activityAt(from);
     }
 
     /** Thread-safe. */

@@ -3,12 +3,15 @@ package io.taffrail.broker.api;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.ColdReader;
 import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.broker.storage.scheduler.DiskWork;
 import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.broker.tier.RemoteStorageException;
+import io.taffrail.protocol.server.Exchange;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Repeats a lookup in a partition until what it needs has been downloaded, or read from disk. */
@@ -16,17 +19,22 @@ final class RemoteLookup<T> {
     /** The default of Kafka's {@code remote.list.offsets.request.timeout.ms}. */
     private static final long WAIT_MS = 30_000;
 
+    /** The worker that has loaded a lookup repeats it, within the same limits. */
+    private static final Executor AS_READ = DiskActivity.READ.on(Runnable::run);
+
     interface Lookup<T> {
         T in(PartitionView view) throws IOException;
     }
 
     private final Partition partition;
+    private final ColdReader reader;
     private final long waitMs;
     private final Object key = new Object();
     private final Lookup<T> lookup;
     private final CompletableFuture<T> done = new CompletableFuture<>();
 
-    private RemoteLookup(Partition partition, long waitMs, Lookup<T> lookup) {
+    private RemoteLookup(ColdReader reader, Partition partition, long waitMs, Lookup<T> lookup) {
+        this.reader = reader;
         this.partition = partition;
         this.waitMs = waitMs;
         this.lookup = lookup;
@@ -35,16 +43,22 @@ final class RemoteLookup<T> {
     /**
      * Opens the log if necessary. Completes on any thread, and fails with an {@link IOException}.
      */
-    static <T> CompletableFuture<T> run(Partition partition, Lookup<T> lookup) {
-        return run(partition, 0, lookup);
+    static <T> CompletableFuture<T> run(Exchange exchange, Partition partition, Lookup<T> lookup) {
+        return run(exchange, partition, 0, lookup);
     }
 
     /**
      * @param timeoutMs how long the client wants to wait for downloads; 0 if it has not said
      */
-    static <T> CompletableFuture<T> run(Partition partition, long timeoutMs, Lookup<T> lookup) {
+    static <T> CompletableFuture<T> run(
+            Exchange exchange, Partition partition, long timeoutMs, Lookup<T> lookup) {
         long waitMs = timeoutMs > 0 ? timeoutMs : WAIT_MS;
-        var running = new RemoteLookup<>(partition, waitMs, lookup);
+        var running =
+                new RemoteLookup<>(
+                        ConnectedReader.of(exchange, partition.id().topic()),
+                        partition,
+                        waitMs,
+                        lookup);
         running.attempt(true);
         return running.done;
     }
@@ -75,7 +89,13 @@ final class RemoteLookup<T> {
             done.complete(
                     view.log()
                             .coldReads()
-                            .attempt(key, DiskActivity.READ, read, read, () -> attempt(isFirst)));
+                            .attempt(
+                                    reader,
+                                    key,
+                                    DiskActivity.READ,
+                                    read,
+                                    read,
+                                    () -> AS_READ.execute(() -> attempt(isFirst))));
         } catch (ColdReadException e) {
             // The worker repeats the attempt.
         } catch (NotLoadedException e) {

@@ -6,11 +6,13 @@ import io.taffrail.broker.storage.read.ReadResult;
 import io.taffrail.broker.storage.read.ReadableLog;
 import io.taffrail.broker.storage.read.TimestampOffset;
 import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.ColdReader;
 import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.broker.storage.scheduler.DiskWork;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.kernel.disk.ReadableFile;
+import io.taffrail.kernel.metadata.StateTopics;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,11 +45,17 @@ record NonBlockingLog(
     private <T extends @Nullable Object> T attempt(Kind kind, long from, DiskWork<T> read)
             throws IOException {
         DiskActivity activity =
-                isForCounts
+                isForCounts || StateTopics.contains(id.topic())
                         ? DiskActivity.TAIL_READ
                         : kind == Kind.TIME ? DiskActivity.READ : local.activityAt(from);
         return local.coldReads()
-                .attempt(new Load(id, kind, from, isForCounts), activity, read, read, wake);
+                .attempt(
+                        new ColdReader.OfTopic(id.topic()),
+                        new Load(id, kind, from, isForCounts),
+                        activity,
+                        read,
+                        read,
+                        wake);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.broker.storage.scheduler.ColdReadException;
+import io.taffrail.broker.storage.scheduler.ColdReader;
 import io.taffrail.broker.storage.scheduler.ColdReads;
 import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.broker.storage.scheduler.DiskScheduler;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FetchLoadsTest {
     private static final int MB = 1 << 20;
+    private static final ColdReader READER = new ColdReader.OfTopic("orders");
 
     private final List<Runnable> jobs = new ArrayList<>();
     private final ColdReads disk =
@@ -25,14 +27,15 @@ class FetchLoadsTest {
     private int wakes;
 
     @ParameterizedTest
-    @CsvSource({"true, 8", "false, 50"})
-    void loadsAreLimitedAndShared(boolean hasSession, int expected) throws IOException {
-        var loads = new FetchLoads(hasSession, 50 * MB, () -> wakes++);
+    @CsvSource({"1, 8", "50, 50"})
+    void loadsAreLimitedAndShared(int responseMb, int expected) throws IOException {
+        var loads = new FetchLoads(responseMb * MB, () -> wakes++);
         assertThat(served(loads, 1_000)).isZero();
         assertThat(served(loads, 1_000)).isZero();
+        for (int i = 0; i < jobs.size(); i++) {
+            jobs.get(i).run();
+        }
         assertThat(jobs).hasSize(expected);
-
-        jobs.forEach(Runnable::run);
 
         assertThat(wakes).isEqualTo(expected);
         assertThat(served(loads, expected))
@@ -43,7 +46,7 @@ class FetchLoadsTest {
 
     @Test
     void aFetchThatHasRespondedIsNotWoken() throws IOException {
-        var loads = new FetchLoads(true, MB, () -> wakes++);
+        var loads = new FetchLoads(MB, () -> wakes++);
         assertThat(served(loads, 1)).isZero();
         loads.close();
         jobs.getFirst().run();
@@ -52,13 +55,19 @@ class FetchLoadsTest {
 
     @Test
     void onlyALiveLoadHoldsUpAGatewaysFirstFetch() throws IOException {
-        var loads = new FetchLoads(false, MB, () -> wakes++);
+        var loads = new FetchLoads(MB, () -> wakes++);
         assertThat(served(loads, 1)).isZero();
         assertThat(loads.isWaitingBriefly()).isFalse();
 
         assertThatThrownBy(() ->
                         loads.attempt(
-                                disk, "tail", MB, DiskActivity.TAIL_READ, this::read, this::read))
+                                disk,
+                                READER,
+                                "tail",
+                                MB,
+                                DiskActivity.TAIL_READ,
+                                this::read,
+                                this::read))
                 .isInstanceOf(ColdReadException.class);
         assertThat(loads.isWaitingBriefly()).isTrue();
     }
@@ -78,7 +87,9 @@ class FetchLoadsTest {
         int served = 0;
         for (int i = 0; i < partitions; i++) {
             try {
-                served += loads.attempt(disk, i, MB, DiskActivity.READ, this::read, this::read);
+                served +=
+                        loads.attempt(
+                                disk, READER, i, MB, DiskActivity.READ, this::read, this::read);
             } catch (ColdReadException e) {
                 assertThat(loads.isWaiting()).isTrue();
             }

@@ -82,6 +82,7 @@ final class TimeSearch {
         BatchHeader header = scanner.header();
         while (scanner.next()) {
             if (header.maxTimestamp() >= timestamp && header.lastOffset() >= from) {
+                segment.prepare(scanner.position(), header.sizeInBytes());
                 TimestampOffset found =
                         BatchTimestampSearch.firstNotOlder(
                                 segment.file(), scanner.position(), header, timestamp, from);

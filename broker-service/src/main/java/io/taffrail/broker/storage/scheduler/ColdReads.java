@@ -1,7 +1,10 @@
 package io.taffrail.broker.storage.scheduler;
 
+import io.taffrail.broker.storage.scheduler.ReaderTurns.Turn;
 import java.io.IOException;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -9,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,11 @@ import org.jspecify.annotations.Nullable;
  * inspected. Thread-safe.
  */
 public final class ColdReads {
+    /**
+     * The threads of one activity. None holds a batch in memory, so the heap does not limit them.
+     */
+    public static final int WORKERS = 16;
+
     private static final ScopedValue<Boolean> CACHED_ONLY = ScopedValue.newInstance();
     private static final long LOADED_NS = 2_000_000_000L;
     private static final int UNCLAIMED_MAX = 4096;
@@ -27,7 +34,8 @@ public final class ColdReads {
     private final Map<DiskActivity, Executor> workers = new ConcurrentHashMap<>();
 
     // Guarded by this.
-    private final Map<Load, Set<Runnable>> loading = new HashMap<>();
+    private final Map<Load, Job> loading = new HashMap<>();
+    private final Map<DiskActivity, ReaderTurns<Job>> turns = new EnumMap<>(DiskActivity.class);
     private final LinkedHashMap<Load, Long> loadedNs = new LinkedHashMap<>();
 
     /**
@@ -37,6 +45,20 @@ public final class ColdReads {
 
     /** A live read never waits for the same read of another activity. */
     private record Load(Object key, DiskActivity activity) {}
+
+    /** A load that has not ended. It starts in the first turn that one of its readers gets. */
+    private static final class Job {
+        final Load load;
+        final DiskWork<?> work;
+        final Set<ColdReader> readers = new LinkedHashSet<>();
+        final Set<Runnable> wakes = new LinkedHashSet<>();
+        boolean isStarted;
+
+        Job(Load load, DiskWork<?> work) {
+            this.load = load;
+            this.work = work;
+        }
+    }
 
     ColdReads(Scheduling scheduling) {
         this.scheduling = scheduling;
@@ -56,20 +78,24 @@ public final class ColdReads {
      * @throws ColdReadException if the read must be repeated then
      */
     public <T extends @Nullable Object> T attempt(
-            Object key, DiskActivity activity, DiskWork<T> read, DiskWork<?> load, Runnable wake)
+            ColdReader reader,
+            Object key,
+            DiskActivity activity,
+            DiskWork<T> read,
+            DiskWork<?> load,
+            Runnable wake)
             throws IOException {
-        Function<DiskActivity, Executor> readers = scheduling.readers();
-        if (readers == null) {
+        if (scheduling.readers() == null) {
             return read.call();
         }
         var wanted = new Load(key, activity);
-        if (!activity.isLive() && join(wanted, wake)) {
+        if (!activity.isLive() && join(reader, wanted, wake)) {
             throw new ColdReadException();
         }
         try {
             return ifCached(read);
         } catch (ColdReadException e) {
-            if (await(wanted, load, wake, workers.computeIfAbsent(activity, readers))) {
+            if (await(reader, wanted, load, wake)) {
                 throw e;
             }
         }
@@ -90,8 +116,7 @@ public final class ColdReads {
         try {
             var _ = ifCached(read);
         } catch (ColdReadException e) {
-            workers.computeIfAbsent(
-                            DiskActivity.TAIL_READ, Objects.requireNonNull(scheduling.readers()))
+            workersOf(DiskActivity.TAIL_READ)
                     .execute(() -> run(DiskActivity.TAIL_READ, read, action));
             return;
         } catch (IOException e) {
@@ -100,29 +125,67 @@ public final class ColdReads {
         action.run();
     }
 
+    private Executor workersOf(DiskActivity activity) {
+        return workers.computeIfAbsent(activity, Objects.requireNonNull(scheduling.readers()));
+    }
+
+    private ReaderTurns<Job> turnsOf(Job job) {
+        return turns.computeIfAbsent(job.load.activity, _ -> new ReaderTurns<>(WORKERS));
+    }
+
     /** False unless it is being loaded. */
-    private synchronized boolean join(Load load, Runnable wake) {
+    private synchronized boolean join(ColdReader reader, Load load, Runnable wake) {
         claim(load);
-        Set<Runnable> waiting = loading.get(load);
-        if (waiting != null) {
-            waiting.add(wake);
+        Job job = loading.get(load);
+        if (job != null) {
+            enqueue(reader, job, wake);
         }
-        return waiting != null;
+        return job != null;
     }
 
     /** False if it has just been loaded. */
     private synchronized boolean await(
-            Load load, DiskWork<?> work, Runnable wake, Executor worker) {
+            ColdReader reader, Load load, DiskWork<?> work, Runnable wake) {
         claim(load);
         if (loadedNs.containsKey(load)) {
             return false;
         }
-        if (!loading.containsKey(load)) {
-            worker.execute(
-                    () -> run(load.activity, work, () -> finish(load).forEach(Runnable::run)));
-        }
-        loading.computeIfAbsent(load, _ -> new LinkedHashSet<>()).add(wake);
+        enqueue(reader, loading.computeIfAbsent(load, _ -> new Job(load, work)), wake);
         return true;
+    }
+
+    private void enqueue(ColdReader reader, Job job, Runnable wake) {
+        job.wakes.add(wake);
+        if (!job.isStarted && job.readers.add(reader)) {
+            turnsOf(job).add(reader, job);
+            startNext(turnsOf(job));
+        }
+    }
+
+    private void dequeue(Job job) {
+        job.readers.forEach(reader -> turnsOf(job).remove(reader, job));
+    }
+
+    private void startNext(ReaderTurns<Job> queue) {
+        while (queue.take() instanceof Turn<Job> turn) {
+            Job job = turn.load();
+            dequeue(job);
+            if (isAbandoned(job)) {
+                loading.remove(job.load);
+                queue.onEnded(turn);
+            } else {
+                job.isStarted = true;
+                workersOf(job.load.activity)
+                        .execute(() -> run(job.load.activity, job.work, () -> finish(turn)));
+            }
+        }
+    }
+
+    /** A load keeps its place between a client's fetches, or its last partitions would starve. */
+    private boolean isAbandoned(Job job) {
+        return job.wakes.isEmpty()
+                && (loading.size() > UNCLAIMED_MAX
+                        || job.readers.stream().allMatch(ColdReader::isGone));
     }
 
     private void claim(Load load) {
@@ -145,16 +208,33 @@ public final class ColdReads {
         }
     }
 
-    private synchronized Set<Runnable> finish(Load load) {
+    private void finish(Turn<Job> turn) {
+        try {
+            markLoaded(turn.load().load).forEach(Runnable::run);
+        } finally {
+            synchronized (this) {
+                turnsOf(turn.load()).onEnded(turn);
+                startNext(turnsOf(turn.load()));
+            }
+        }
+    }
+
+    private synchronized Set<Runnable> markLoaded(Load load) {
         unclaimed.add(load);
         if (unclaimed.size() > UNCLAIMED_MAX) {
             unclaimed.removeFirst();
         }
-        return Objects.requireNonNull(loading.remove(load));
+        return Objects.requireNonNull(loading.remove(load)).wakes;
     }
 
-    /** Releases a reader that no longer waits. Its loads continue. */
+    /** Releases a reader that no longer waits. Its loads continue unless they are abandoned. */
     public synchronized void cancel(Runnable wake) {
-        loading.values().forEach(waiting -> waiting.remove(wake));
+        for (Iterator<Job> jobs = loading.values().iterator(); jobs.hasNext(); ) {
+            Job job = jobs.next();
+            if (job.wakes.remove(wake) && !job.isStarted && isAbandoned(job)) {
+                dequeue(job);
+                jobs.remove();
+            }
+        }
     }
 }

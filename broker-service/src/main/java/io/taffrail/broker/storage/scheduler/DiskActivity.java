@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 public enum DiskActivity {
     /** The writes that acknowledgements wait for. */
     COMMIT,
-    /** Reads of in-sync followers, and of consumers at the end of a log. */
+    /**
+     * Reads of in-sync followers, of consumers at the end of a log, and of nodes that load their
+     * state.
+     */
     TAIL_READ,
     /** Writing records to their segments, and extending the journal. */
     SEGMENT_WRITE,

@@ -1,27 +1,42 @@
 package io.taffrail.broker.storage.segment;
 
-import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 
-/** Reads whole batches into a reused buffer to verify them. */
+/** Verifies the checksums of batches through a small, reused buffer. */
 public final class BatchBody {
 
-    private static final int BYTES_MIN = 64 * 1024;
+    private static final int CHUNK_BYTES = 64 * 1024;
 
     private final BatchHeader header = new BatchHeader();
+    private final CRC32C crc = new CRC32C();
+
     // Allocated lazily, because most logs need no verification.
-    private ByteBuffer bytes = ByteBuffer.allocate(0);
+    private ByteBuffer chunk = ByteBuffer.allocate(0);
 
     /** Whether the batch at that file position is complete and matches its CRC. */
-    public boolean isIntact(AppendFile file, long position, int sizeBytes) throws IOException {
-        if (bytes.capacity() < sizeBytes) {
-            bytes = ByteBuffer.allocate(Math.max(BYTES_MIN, sizeBytes));
+    public boolean isIntact(ReadableFile file, long position, int sizeBytes) throws IOException {
+        if (chunk.capacity() == 0) {
+            chunk = ByteBuffer.allocate(CHUNK_BYTES);
         }
-        bytes.clear().limit(sizeBytes);
-        file.read(bytes, position);
-        bytes.flip();
-        return bytes.limit() == sizeBytes && header.wrap(bytes, 0).isCrcValid();
+        crc.reset();
+        int expected = 0;
+        for (int done = 0; done < sizeBytes; done += chunk.limit()) {
+            chunk.clear().limit(Math.min(CHUNK_BYTES, sizeBytes - done));
+            file.read(chunk, position + done);
+            if (chunk.hasRemaining()) {
+                return false;
+            }
+            chunk.flip();
+            if (done == 0) {
+                expected = header.wrap(chunk, 0).crc();
+                chunk.position(BatchHeader.CHECKSUMMED_FROM);
+            }
+            crc.update(chunk);
+        }
+        return (int) crc.getValue() == expected;
     }
 }

@@ -49,6 +49,9 @@ public final class BatchHeader {
     static final int BASE_SEQUENCE_AT = 53;
     static final int RECORD_COUNT_AT = 57;
 
+    /** The checksum covers the batch from this position on. */
+    public static final int CHECKSUMMED_FROM = ATTRIBUTES_AT;
+
     private static final int CODEC_MASK = 0x07;
     private static final int LOG_APPEND_TIME_FLAG = 0x08;
     private static final int TRANSACTIONAL_FLAG = 0x10;

@@ -1,13 +1,17 @@
 package io.taffrail.protocol.records;
 
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.zip.GZIPInputStream;
+import net.jpountz.lz4.LZ4FrameInputStream;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.xerial.snappy.SnappyInputStream;
 
 /**
  * The codecs of a record batch, in the order of their protocol ids. They use Kafka's streams,
@@ -64,6 +68,17 @@ public enum Compression {
     InputStream decompress(ByteBuffer compressed, byte magic, BufferSupplier buffers)
             throws IOException {
         return codec.wrapForInput(compressed, magic, buffers);
+    }
+
+    /** For a stored batch that is not in memory, which Kafka's streams cannot read. */
+    InputStream decompress(InputStream compressed) throws IOException {
+        return switch (this) {
+            case NONE -> compressed;
+            case GZIP -> new GZIPInputStream(compressed);
+            case SNAPPY -> new SnappyInputStream(compressed);
+            case LZ4 -> new LZ4FrameInputStream(compressed, true);
+            case ZSTD -> new ZstdInputStreamNoFinalizer(compressed);
+        };
     }
 
     OutputStream compress(ByteBufferOutputStream target) {

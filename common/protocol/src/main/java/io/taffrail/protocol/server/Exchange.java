@@ -205,6 +205,10 @@ public final class Exchange {
         return new Requester(access().caller(), clientId());
     }
 
+    public ConnectionHandle connection() {
+        return connection;
+    }
+
     RequestSource source() {
         return connection;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The connection of an {@link Exchange}: a socket, or a {@link MemoryConnection}. */
-interface RequestSource {
+interface RequestSource extends ConnectionHandle {
 
     /** The caller's current permissions. */
     Access currentAccess();
@@ -49,8 +49,6 @@ interface RequestSource {
     void pauseReading(long ms);
 
     boolean isShortOfResponseMemory();
-
-    boolean isActive();
 
     void onClose(Runnable action);
 

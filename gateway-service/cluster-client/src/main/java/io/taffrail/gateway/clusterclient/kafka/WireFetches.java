@@ -17,6 +17,7 @@ import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.records.CommittedBatches;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
 import io.taffrail.protocol.wire.ErrorDetail;
+import io.taffrail.protocol.wire.FetchModes;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ final class WireFetches {
                                             poll,
                                             isolation,
                                             maxWaitMs == PartitionReader.NO_DOWNLOAD
-                                                    ? maxWaitMs
+                                                    ? FetchModes.WAIT_MS_NO_DOWNLOAD
                                                     : 0))
                             .thenApply(response -> leaders.checked(leader, response));
                 });
@@ -126,7 +127,7 @@ final class WireFetches {
     }
 
     /**
-     * @param waitMs 0 or {@link PartitionReader#NO_DOWNLOAD}
+     * @param waitMs 0 or {@link FetchModes#WAIT_MS_NO_DOWNLOAD}
      */
     private CompletableFuture<CallResult<Fetched>> fetchNow(
             Poll poll, Isolation isolation, int waitMs) {
@@ -139,7 +140,6 @@ final class WireFetches {
                                 : CompletableFuture.completedFuture(cached));
     }
 
-    /** Without a minimum size, a broker reports no offsets instead of waiting for its disk. */
     private CompletableFuture<CallResult<Fetched>> fetchOn(
             LanePurpose purpose, Poll poll, Isolation isolation, int waitMs) {
         var topic =
@@ -148,7 +148,10 @@ final class WireFetches {
                                 List.of(ClientFetchSession.partition(poll.key(), poll.position())));
         var request =
                 ClientFetchSession.request(waitMs, isolation)
-                        .setMinBytes(purpose == LanePurpose.DISK_READ ? 1 : 0)
+                        .setMinBytes(
+                                purpose == LanePurpose.DISK_READ
+                                        ? FetchModes.MIN_BYTES_FROM_DISK
+                                        : FetchModes.MIN_BYTES_CACHED_ONLY)
                         .setMaxBytes(poll.maxBytes())
                         .setTopics(List.of(topic));
         Lane lane = purpose.laneOf(poll.partition().hashCode());
