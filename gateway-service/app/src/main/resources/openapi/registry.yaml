@@ -516,6 +516,16 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/RegistryIdentity'}}
             application/vnd.schemaregistry.v1+json: {schema: {$ref: '#/components/schemas/RegistryIdentity'}}
+  /v1/metadata/deployment:
+    get:
+      tags: [schema registry]
+      summary: Read the attributes of the registry's deployment
+      responses:
+        '200':
+          description: An empty list of attributes.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RegistryDeployment'}}
+            application/vnd.schemaregistry.v1+json: {schema: {$ref: '#/components/schemas/RegistryDeployment'}}
   /v1/metadata/version:
     get:
       tags: [schema registry]
@@ -704,6 +714,11 @@ components:
           properties:
             path: {type: array, items: {type: string}}
             clusters: {type: object, additionalProperties: {type: string}}
+    RegistryDeployment:
+      type: object
+      required: [attributes]
+      properties:
+        attributes: {type: array, items: {type: string}}
     RegistryVersion:
       type: object
       required: [version, commitId]

@@ -1,11 +1,13 @@
 package io.taffrail.schema;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -105,8 +107,25 @@ public record DataContract(@Nullable String metadata, @Nullable String ruleSet) 
         DataContract other = of(schema);
         DataContract own =
                 other.hasVersion() && !hasVersion() ? withVersion(schema.version()) : this;
-        return tree(own.metadata).equals(tree(other.metadata))
-                && tree(ruleSet).equals(tree(other.ruleSet));
+        return compared(tree(own.metadata)).equals(compared(tree(other.metadata)))
+                && compared(tree(ruleSet)).equals(compared(tree(other.ruleSet)));
+    }
+
+    /** Removes the fields that some clients omit, and sorts tags, as Confluent's registry does. */
+    private static JsonNode compared(JsonNode value) {
+        value.forEach(DataContract::compared);
+        if (value instanceof ObjectNode object) {
+            object.removeIf(each -> each.isNull() || (each.isContainer() && each.isEmpty()));
+            if (object.path("disabled").equals(BooleanNode.FALSE)) {
+                object.remove("disabled");
+            }
+        } else if (value instanceof ArrayNode array
+                && array.valueStream().allMatch(JsonNode::isString)) {
+            List<JsonNode> sorted =
+                    array.valueStream().sorted(Comparator.comparing(JsonNode::toString)).toList();
+            array.removeAll().addAll(sorted);
+        }
+        return value;
     }
 
     /** Like {@link #isSameAs}, but an omitted part matches anything. */

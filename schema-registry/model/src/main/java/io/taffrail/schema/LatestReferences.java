@@ -26,7 +26,7 @@ final class LatestReferences {
         }
         RegisteredSchema known =
                 image.schema(Subject.parse(schema.subject()).context(), schema.id());
-        if (known != null && known.content().guid().equals(schema.content().guid())) {
+        if (known != null && known.content().legacyGuid().equals(schema.content().legacyGuid())) {
             List<SchemaReference> own = schema.references();
             return schema.with(
                     IntStream.range(0, own.size())

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 
 /** The content of a schema, independent of where it is registered. Equal contents share an id. */
 public record SchemaContent(
@@ -30,7 +31,24 @@ public record SchemaContent(
 
     /** Like {@link #isSameAs}, but ignores metadata and rules. */
     public boolean hasDefinitionOf(SchemaContent other) {
-        return type == other.type && text.equals(other.text) && pinned().equals(other.pinned());
+        return type == other.type && text.equals(other.text) && hasReferencesOf(other);
+    }
+
+    public boolean hasReferencesOf(SchemaContent other) {
+        return pinned().equals(other.pinned());
+    }
+
+    /**
+     * Whether a registry may have printed the text: compact JSON, or the lines of a .proto file.
+     */
+    public boolean hasStoredLayout() {
+        try {
+            return type == SchemaType.PROTOBUF
+                    ? text.endsWith("\n")
+                    : RegistryEntryCodec.JSON.readTree(text).toString().equals(text);
+        } catch (JacksonException _) {
+            return false;
+        }
     }
 
     private List<SchemaReference> pinned() {
@@ -39,8 +57,22 @@ public record SchemaContent(
                 .toList();
     }
 
-    /** A hash that does not cover the type. Record headers contain it, so it must never change. */
+    /**
+     * Confluent's hash, which does not cover the type. Record headers contain it, so it must never
+     * change.
+     */
     public UUID guid() {
+        return hash(
+                metadata == null ? null : GuidInput.ofMetadata(metadata),
+                ruleSet == null ? null : GuidInput.ofRules(ruleSet));
+    }
+
+    /** The GUID of releases before 0.5.0, which hashed the JSON text of metadata and rules. */
+    public UUID legacyGuid() {
+        return hash(metadata, ruleSet);
+    }
+
+    private UUID hash(@Nullable String ofMetadata, @Nullable String ofRules) {
         try {
             MessageDigest hash = MessageDigest.getInstance("MD5");
             hash.update(bytes(text));
@@ -50,8 +82,8 @@ public record SchemaContent(
                 hash.update(
                         ByteBuffer.allocate(Integer.BYTES).putInt(0, reference.storedVersion()));
             }
-            update(hash, metadata);
-            update(hash, ruleSet);
+            update(hash, ofMetadata);
+            update(hash, ofRules);
             ByteBuffer sum = ByteBuffer.wrap(hash.digest());
             return new UUID(sum.getLong(), sum.getLong());
         } catch (NoSuchAlgorithmException e) {

@@ -1,9 +1,11 @@
 package io.taffrail.schema;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
@@ -49,11 +51,10 @@ final class SchemaIds {
         String context = Subject.parse(schema.subject()).context();
         var id = new ContextId(context, schema.id());
         TreePSet<SubjectVersion> known = versions.getOrDefault(id, TreePSet.empty());
-        var guid = new ContextGuid(context, schema.content().guid());
         return new SchemaIds(
                 versions.plus(
                         id, known.plus(new SubjectVersion(schema.subject(), schema.version()))),
-                byContent.plus(guid, idsOf(context, guid.guid()).plus(schema.id())),
+                indexed(context, schema.content(), ids -> ids.plus(schema.id())),
                 lastIds.plus(context, Math.max(lastId(context), schema.id())));
     }
 
@@ -66,12 +67,22 @@ final class SchemaIds {
         if (!left.isEmpty()) {
             return new SchemaIds(versions.plus(id, left), byContent, lastIds);
         }
-        var guid = new ContextGuid(context, schema.content().guid());
-        TreePSet<Integer> others = idsOf(context, guid.guid()).minus(schema.id());
         return new SchemaIds(
                 versions.minus(id),
-                others.isEmpty() ? byContent.minus(guid) : byContent.plus(guid, others),
+                indexed(context, schema.content(), ids -> ids.minus(schema.id())),
                 lastIds);
+    }
+
+    /** Changes the ids of both GUIDs of the content. */
+    private HashPMap<ContextGuid, TreePSet<Integer>> indexed(
+            String context, SchemaContent content, UnaryOperator<TreePSet<Integer>> change) {
+        HashPMap<ContextGuid, TreePSet<Integer>> next = byContent;
+        for (UUID guid : List.of(content.guid(), content.legacyGuid())) {
+            var key = new ContextGuid(context, guid);
+            TreePSet<Integer> ids = change.apply(idsOf(context, guid));
+            next = ids.isEmpty() ? next.minus(key) : next.plus(key, ids);
+        }
+        return next;
     }
 
     SchemaIds reserve(Map<String, Integer> reserved) {

@@ -6,8 +6,11 @@ import io.taffrail.standalone.Standalone;
 import io.taffrail.systemtest.Node;
 import io.taffrail.systemtest.NodePackages;
 import io.taffrail.systemtest.Program;
+import io.taffrail.systemtest.RegistryPython;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,9 +25,10 @@ class ConfluentSerializersTest {
 
     private static final Path CLIENT = NodePackages.DIRECTORY.resolveSibling("confluent");
 
-    @Test
-    void recordsWithReferencesAreExchangedInBothDirections(@TempDir Path directory)
-            throws Exception {
+    private static Standalone node;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
         // npm writes this file last.
         if (!Files.exists(CLIENT.resolve("node_modules").resolve(".package-lock.json"))) {
             Program npm =
@@ -38,12 +42,32 @@ class ConfluentSerializersTest {
                             "--ignore-scripts");
             assertThat(npm.exitCode()).as(npm.output()).isZero();
         }
-        try (Standalone node = Standalone.start(Node.options(directory.resolve("data")))) {
-            Program client =
-                    Program.run("node", CLIENT.resolve("references.js").toString(), node.httpUrl());
+        node = Standalone.start(Node.options(directory.resolve("data")));
+    }
 
-            assertThat(client.output().lines())
-                    .contains("avro exchanged", "json exchanged", "protobuf exchanged");
-        }
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static String run(String script) {
+        return Program.run("node", CLIENT.resolve(script).toString(), node.httpUrl()).output();
+    }
+
+    @Test
+    void recordsWithReferencesAreExchangedInBothDirections() {
+        assertThat(run("references.js").lines())
+                .contains("avro exchanged", "json exchanged", "protobuf exchanged");
+    }
+
+    @Test
+    void everyMethodOfTheJavaScriptClientWorks() {
+        assertThat(run("methods.js").lines()).contains("all methods called");
+    }
+
+    @Test
+    void everyMethodOfThePythonClientWorks() throws Exception {
+        assertThat(RegistryPython.run("registry.py", node.httpUrl()).output().lines())
+                .contains("all methods called");
     }
 }

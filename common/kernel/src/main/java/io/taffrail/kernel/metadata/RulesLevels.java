@@ -157,6 +157,11 @@ public record RulesLevels(short min, short max) {
     /** From this level on, the metadata has the groups that do not fit into a cookie or token. */
     public static final short GROUP_LISTS = 11;
 
+    /**
+     * From this level on, every node resolves Confluent's GUID of a schema with metadata or rules.
+     */
+    public static final short CONFLUENT_GUIDS = 11;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

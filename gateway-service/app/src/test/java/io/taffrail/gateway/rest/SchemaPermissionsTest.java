@@ -176,6 +176,72 @@ class SchemaPermissionsTest {
                 .containsIgnoringCase("cluster");
     }
 
+    @Test
+    void theReaderOfASchemaReadsExactlyTheVersionsThatItRefersTo() throws Exception {
+        secured.allow("clerk", Operation.READ, ResourceKind.TOPIC, "bills");
+        register("cents", record("Cents", "a"));
+        register("cents", record("Cents", "b"));
+        register(
+                "sum",
+                "{'schema':{'type':'record','name':'Sum','fields':[{'name':'c','type':'Cents'}]},'references':[{'name':'Cents','subject':'cents','version':1}]}");
+        assertThat(asClerk("GET", "/subjects/cents/versions/1", "")).contains("\"error_code\":403");
+
+        register(
+                "bills-value",
+                "{'schema':{'type':'array','items':'Sum'},'references':[{'name':'Sum','subject':'sum','version':1}]}");
+
+        assertThat(
+                        List.of(
+                                asClerk("GET", "/subjects/cents/versions/1", ""),
+                                asClerk("POST", "/subjects/cents", record("Cents", "a")),
+                                asClerk("POST", "/subjects/cents/versions", record("Cents", "a"))))
+                .allMatch(body -> body.contains("\"version\":1"));
+        assertThat(
+                        List.of(
+                                asClerk("GET", "/subjects/cents/versions/2", ""),
+                                asClerk("GET", "/subjects/cents/versions/3", ""),
+                                asClerk("POST", "/subjects/cents", record("Cents", "b")),
+                                asClerk("POST", "/subjects/cents/versions", record("Cents", "b")),
+                                asClerk("POST", "/subjects/cents/versions", record("Cents", "c"))))
+                .allMatch(body -> body.contains("\"error_code\":403"));
+    }
+
+    @Test
+    void aProducerCreatesAnImportedFileButCannotChangeIt() throws Exception {
+        String path = "/subjects/shop%2Fmoney.proto";
+        String file = "{'schemaType':'PROTOBUF','schema':'message Money { %s }'}";
+
+        assertThat(asClerk("POST", path + "/versions", file.formatted("")))
+                .contains("\"version\":1");
+        assertThat(asClerk("POST", path + "/versions", file.formatted("")))
+                .contains("\"version\":1");
+        assertThat(asClerk("POST", path + "/versions", file.formatted("optional int32 n = 1;")))
+                .contains("\"error_code\":403");
+        assertThat(asClerk("DELETE", path, "")).contains("\"error_code\":403");
+        assertThat(asClerk("GET", "/subjects", "")).doesNotContain("money.proto");
+    }
+
+    @Test
+    void aProducerMayRestateTheCompatibilityWithoutStoringIt() throws Exception {
+        secured.allow("clerk", Operation.WRITE, ResourceKind.TOPIC, "refunds");
+        register("refunds-value", record("Refund", "a"));
+
+        assertThat(asClerk("PUT", "/config/refunds-value", "{'compatibility':'BACKWARD'}"))
+                .isEqualTo("{\"compatibility\":\"BACKWARD\"}");
+        assertThat(asClerk("PUT", "/config/refunds-value", "{'compatibility':'NONE'}"))
+                .contains("\"error_code\":403");
+        assertThat(asClerk("GET", "/config/refunds-value", "")).contains("\"error_code\":404");
+    }
+
+    @Test
+    void aMisspelledParameterIsIgnoredUnlessItCouldCauseAChange() throws Exception {
+        assertThat(asClerk("GET", "/subjects?delted=true", "")).startsWith("[");
+        assertThat(asClerk("DELETE", "/subjects/orders-value?dryrun=true", ""))
+                .contains("Unknown query parameter");
+        assertThat(asClerk("POST", "/subjects/orders-value/versions?dryRun=true", "{}"))
+                .contains("Nothing was changed");
+    }
+
     private static String record(String name, String field) {
         return "{'type':'record','name':'%s','fields':[{'name':'%s','type':'int','default':0}]}"
                 .formatted(name, field);

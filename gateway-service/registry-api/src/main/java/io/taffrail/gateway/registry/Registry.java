@@ -170,6 +170,13 @@ public final class Registry implements AutoCloseable {
                         + " yet: check that its leader is up");
     }
 
+    /** The GUID for clients, which every node can resolve. */
+    public UUID guidOf(RegisteredSchema schema) {
+        return metadata.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.CONFLUENT_GUIDS
+                ? schema.content().guid()
+                : schema.content().legacyGuid();
+    }
+
     /** See {@link SubjectTopics#of}. */
     public List<String> topicsOf(
             String subject, boolean mayBeShared, @Nullable RegisteredSchema added) {

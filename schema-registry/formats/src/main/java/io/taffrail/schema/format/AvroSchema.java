@@ -110,6 +110,14 @@ final class AvroSchema implements ParsedSchema {
         }
     }
 
+    /** Ignores the order of properties, and whether references are inlined. */
+    @Override
+    public boolean isSameAs(ParsedSchema other) {
+        return other instanceof AvroSchema avro
+                && AvroNormalForm.of(schema.toString())
+                        .equals(AvroNormalForm.of(avro.schema.toString()));
+    }
+
     @Override
     public List<String> incompatibilitiesWith(ParsedSchema writer) {
         return writer instanceof AvroSchema other

@@ -15,6 +15,11 @@ public interface ParsedSchema {
     /** The same schema, with all parts whose order is insignificant in canonical order. */
     ParsedSchema normalized();
 
+    /** Whether both differ at most in ways that depend on the library that printed them. */
+    default boolean isSameAs(ParsedSchema other) {
+        return type() == other.type() && text().equals(other.text());
+    }
+
     /** Why this schema cannot read records written with the given schema; empty if it can. */
     List<String> incompatibilitiesWith(ParsedSchema writer);
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class ProtoFiles {
 
     private static final Pattern OTHERS =
-            Pattern.compile("(google/type/[a-z_]+|confluent/meta|confluent/type/decimal)\\.proto");
+            Pattern.compile("((google|confluent)/type/[a-z_]+|confluent/meta)\\.proto");
 
     private static final Map<String, FileDescriptor> KNOWN =
             Stream.of(

@@ -69,12 +69,7 @@ final class ProtoPrinter {
                         imports,
                         options.declarations(file.getOptions()),
                         types,
-                        options.hasCustomOptions()
-                                ? file.getExtendDeclarations().stream()
-                                        .map(ExtendElement::toSchema)
-                                        .flatMap(String::lines)
-                                        .toList()
-                                : List.of(),
+                        extensions(file.getExtendDeclarations()),
                         file.getServices().stream()
                                 .flatMap(each -> service(each).stream())
                                 .toList());
@@ -84,6 +79,12 @@ final class ProtoPrinter {
             }
         }
         return out.toString();
+    }
+
+    private List<String> extensions(List<ExtendElement> declarations) {
+        return options.hasCustomOptions()
+                ? declarations.stream().map(ExtendElement::toSchema).flatMap(String::lines).toList()
+                : List.of();
     }
 
     private List<String> names(String keyword, List<String> files) {
@@ -154,6 +155,7 @@ final class ProtoPrinter {
                                 .map(ExtensionsElement::toSchema)
                                 .flatMap(String::lines)
                                 .toList(),
+                        extensions(message.getExtendDeclarations()),
                         nested));
     }
 

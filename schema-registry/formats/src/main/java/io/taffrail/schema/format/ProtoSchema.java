@@ -1,12 +1,16 @@
 package io.taffrail.schema.format;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
 import io.taffrail.schema.SchemaType;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A Protobuf schema of syntax proto2 or proto3. */
@@ -61,12 +65,45 @@ final class ProtoSchema implements ParsedSchema {
 
     @Override
     public ParsedSchema normalized() {
-        String normal = new ProtoPrinter(linked, true).print(file);
+        String normal = normalText();
         try {
             return parse(new SchemaSource(source.type(), normal, source.references()));
         } catch (InvalidSchema e) {
             throw new IllegalStateException("the normalized schema is invalid: " + normal, e);
         }
+    }
+
+    /**
+     * Serializers send descriptors, which have qualified type names, sorted options and explicit
+     * map entries.
+     */
+    @Override
+    public boolean isSameAs(ParsedSchema other) {
+        return other instanceof ProtoSchema proto
+                && order().equals(proto.order())
+                && normalText().equals(proto.normalText());
+    }
+
+    private String normalText() {
+        return new ProtoPrinter(linked, true).print(file);
+    }
+
+    /** The order of declarations, which the normalized text loses. */
+    private List<String> order() {
+        return names(linked.getMessageTypes(), linked.getEnumTypes()).toList();
+    }
+
+    private static Stream<String> names(List<Descriptor> messages, List<EnumDescriptor> enums) {
+        return Stream.concat(
+                enums.stream()
+                        .flatMap(each -> each.getValues().stream())
+                        .map(GenericDescriptor::getFullName),
+                messages.stream()
+                        .flatMap(each ->
+                                Stream.concat(
+                                        each.getFields().stream()
+                                                .map(GenericDescriptor::getFullName),
+                                        names(each.getNestedTypes(), each.getEnumTypes()))));
     }
 
     @Override

@@ -191,7 +191,8 @@ class ProtoSchemaTest {
                 "google/protobuf/duration",
                 "google/protobuf/wrappers",
                 "confluent/meta",
-                "confluent/type/decimal"
+                "confluent/type/decimal",
+                "confluent/type/variant"
             })
     void wellKnownFilesNeedNoReference(String file) throws InvalidSchema {
         assertThat(parse("import \"" + file + ".proto\"; message M {}").text()).contains(file);
@@ -226,5 +227,26 @@ class ProtoSchemaTest {
 
     private static ParsedSchema parse(String text) throws InvalidSchema {
         return SchemaParser.parse(SchemaSource.of(SchemaType.PROTOBUF, text));
+    }
+
+    @Test
+    void aNestedExtensionIsKept() throws InvalidSchema {
+        ParsedSchema schema =
+                parse(
+                        "message A { extensions 10 to 20; } message B { extend A { optional B b = 10; } }");
+
+        assertThat(parse(schema.text()).formatted("serialized"))
+                .isEqualTo(schema.formatted("serialized"));
+        assertThat(schema.formatted("ignore_extensions")).doesNotContain("extend ");
+    }
+
+    @Test
+    void aFileIsTheSameAsItsDescriptorButNotAsOneWithAnotherOrder() throws InvalidSchema {
+        ParsedSchema file =
+                parse(
+                        "syntax = \"proto3\"; package p; message A { reserved 9 to max; B b_c = 2; map<string, B> m = 1; oneof o { int32 n = 3; } optional int32 k = 4; } message B {}");
+
+        assertThat(parse(file.formatted("serialized")).isSameAs(file)).isTrue();
+        assertThat(file.normalized().isSameAs(file)).isFalse();
     }
 }

@@ -4,7 +4,6 @@ import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaContent;
 import io.taffrail.schema.SchemaReference;
-import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.ParsedSchema;
@@ -41,26 +40,6 @@ public final class Parsing {
     /** Parses a registered schema. */
     public ParsedSchema parse(RegistryImage image, RegisteredSchema schema) {
         return parseRegistered(image, Subject.parse(schema.subject()).context(), schema.content());
-    }
-
-    /**
-     * Whether the definitions are equal. Avro serializers send their schema with the references
-     * inlined.
-     */
-    boolean hasDefinition(RegistryImage image, RegisteredSchema schema, SchemaContent sent) {
-        boolean mayBeInlined =
-                sent.type() == SchemaType.AVRO
-                        && schema.type() == SchemaType.AVRO
-                        && sent.references().isEmpty()
-                        && !schema.references().isEmpty();
-        try {
-            return mayBeInlined
-                    ? sent.text().equals(parse(image, schema).formatted("resolved"))
-                    : schema.content().hasDefinitionOf(sent);
-        } catch (RegistryException _) {
-            // An earlier release may have removed a reference.
-            return false;
-        }
     }
 
     /**

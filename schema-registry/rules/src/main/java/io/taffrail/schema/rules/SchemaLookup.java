@@ -1,13 +1,16 @@
 package io.taffrail.schema.rules;
 
+import io.taffrail.schema.Mode;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaContent;
+import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
-import io.taffrail.schema.SubjectConfig;
 import io.taffrail.schema.format.ParsedSchema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds registered schemas by text or by id. */
@@ -19,16 +22,71 @@ public final class SchemaLookup {
         this.parsing = parsing;
     }
 
-    /** Parses a client's schema into the form in which the subject stores its schemas. */
+    /**
+     * Parses a client's schema as its registration would: leniently only if the subject has it, or
+     * imports it.
+     */
     public ParsedSchema parse(
             RegistryImage image, Subject subject, SchemaRequest request, boolean isNormalized) {
-        SubjectConfig config = Scope.config(image, subject.text());
+        SchemaContent content = request.pinned(image, subject).content();
+        // Records were written with such a schema, even if it is invalid under the current rules.
+        boolean isOld =
+                Scope.mode(image, subject.text()) == Mode.IMPORT
+                        || withDefinition(image, subject, request, isNormalized)
+                                .anyMatch(each -> !each.isDeleted());
         ParsedSchema parsed =
-                parsing.parseRegistered(
-                        image, subject.context(), request.pinned(image, subject).content());
-        return isNormalized || Boolean.TRUE.equals(config.normalize())
-                ? parsed.normalized()
-                : parsed;
+                isOld
+                        ? parsing.parseRegistered(image, subject.context(), content)
+                        : parsing.parse(image, subject.context(), content);
+        return normalizes(image, subject, isNormalized) ? parsed.normalized() : parsed;
+    }
+
+    static boolean normalizes(RegistryImage image, Subject subject, boolean isRequested) {
+        return isRequested || Boolean.TRUE.equals(Scope.config(image, subject.text()).normalize());
+    }
+
+    /**
+     * The versions with the request's definition, including soft-deleted ones. Those with its text
+     * come first, and then those that another library has printed differently; each newest first.
+     * The stream parses stored versions only as far as it is read.
+     */
+    Stream<RegisteredSchema> withDefinition(
+            RegistryImage image, Subject subject, SchemaRequest request, boolean isNormalized) {
+        SchemaContent sent = request.pinned(image, subject).content();
+        UnaryOperator<ParsedSchema> form =
+                normalizes(image, subject, isNormalized)
+                        ? ParsedSchema::normalized
+                        : UnaryOperator.identity();
+        ParsedSchema parsed = form.apply(parsing.parseRegistered(image, subject.context(), sent));
+        // Avro serializers send their schema with the references inlined.
+        boolean mayBeInlined = sent.type() == SchemaType.AVRO && sent.references().isEmpty();
+        List<RegisteredSchema> versions =
+                image.versions(subject.text()).values().stream()
+                        .filter(each ->
+                                each.type() == sent.type()
+                                        && (mayBeInlined || each.content().hasReferencesOf(sent)))
+                        .toList()
+                        .reversed();
+        return Stream.concat(
+                        versions.stream()
+                                .filter(each ->
+                                        each.text().equals(parsed.text())
+                                                || each.text().equals(sent.text())),
+                        versions.stream().filter(each -> isSame(image, each, form, parsed)))
+                .distinct();
+    }
+
+    private boolean isSame(
+            RegistryImage image,
+            RegisteredSchema stored,
+            UnaryOperator<ParsedSchema> form,
+            ParsedSchema sent) {
+        try {
+            return form.apply(parsing.parse(image, stored)).isSameAs(sent);
+        } catch (RegistryException | IllegalStateException _) {
+            // A version that has lost a reference, or has no normalized form, must not hide others.
+            return false;
+        }
     }
 
     /**
@@ -47,20 +105,10 @@ public final class SchemaLookup {
         if (!isKnown) {
             throw RegistryException.unknownSubject(name);
         }
-        ParsedSchema parsed = parse(image, subject, request, isNormalized);
-        var wanted =
-                new SchemaContent(
-                        parsed.type(),
-                        parsed.text(),
-                        request.pinned(image, subject).references(),
-                        null,
-                        null);
-        return image.versions(name).values().stream()
+        return withDefinition(image, subject, request, isNormalized)
                 .filter(each -> isDeletedToo || !each.isDeleted())
-                .filter(each ->
-                        parsing.hasDefinition(image, each, wanted)
-                                && request.contract().matches(each))
-                .reduce((_, later) -> later)
+                .filter(request.contract()::matches)
+                .findFirst()
                 .orElseThrow(RegistryException::unknownSchema);
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public final class SchemaRegistration implements RegistryChange<RegisteredSchema
     private static final int IMPORTED_ID_MAX = 2_000_000_000;
 
     private final Parsing parsing;
+    private final SchemaLookup lookup;
     private final Subject subject;
     private final SchemaRequest request;
     private final boolean isNormalized;
@@ -40,6 +42,7 @@ public final class SchemaRegistration implements RegistryChange<RegisteredSchema
     public SchemaRegistration(
             Parsing parsing, Subject subject, SchemaRequest request, boolean isNormalized) {
         this.parsing = parsing;
+        this.lookup = new SchemaLookup(parsing);
         this.subject = subject;
         this.request = request;
         this.isNormalized = isNormalized;
@@ -51,36 +54,19 @@ public final class SchemaRegistration implements RegistryChange<RegisteredSchema
         if (!subject.isValid()) {
             throw RegistryException.invalidSubject(name);
         }
+        if (existing(image) instanceof RegisteredSchema known) {
+            return new Decision<>(List.of(), known);
+        }
         Mode mode = Scope.mode(image, name);
         requireMode(mode, name);
         SubjectConfig config = Scope.config(image, name);
         RegisteredSchema latest = image.latest(name);
         SchemaRequest wanted = completed(latest).pinned(image, subject);
-        boolean normalizes = isNormalized || Boolean.TRUE.equals(config.normalize());
-        ParsedSchema parsed = parse(image, wanted.content(), mode, normalizes);
-        var definition =
-                new SchemaContent(parsed.type(), parsed.text(), wanted.references(), null, null);
+        ParsedSchema parsed = lookup.parse(image, subject, wanted, isNormalized);
         List<RegisteredSchema> live =
                 image.versions(name).values().stream().filter(each -> !each.isDeleted()).toList();
-        List<RegisteredSchema> same =
-                live.reversed().stream()
-                        .filter(each ->
-                                mode == Mode.IMPORT
-                                        ? each.content().hasDefinitionOf(definition)
-                                        : parsing.hasDefinition(image, each, definition))
-                        .toList();
         DataContract contract =
                 mode == Mode.IMPORT ? wanted.contract() : wanted.contract().inherit(latest, config);
-
-        RegisteredSchema known =
-                registered(
-                        same.stream().filter(each -> isRequested(each, latest)).toList(),
-                        wanted.contract(),
-                        contract,
-                        mode);
-        if (known != null) {
-            return new Decision<>(List.of(), known);
-        }
         requireNoAliases(image, wanted.references());
         int version = version(image.versions(name).values(), mode);
         if (mode != Mode.IMPORT) {
@@ -91,14 +77,17 @@ public final class SchemaRegistration implements RegistryChange<RegisteredSchema
                 throw RegistryException.incompatible(name, incompatibilities);
             }
             // The version number distinguishes a requested version from an identical earlier one.
-            if (contract.hasVersion() || same.stream().anyMatch(contract::isSameAs)) {
+            if (contract.hasVersion()
+                    || withDefinition(image, wanted).anyMatch(contract::isSameAs)) {
                 contract = contract.withVersion(version);
             }
         }
         var content =
                 new SchemaContent(
                         parsed.type(),
-                        parsed.text(),
+                        mode == Mode.IMPORT
+                                ? importedText(image, wanted.content(), parsed)
+                                : parsed.text(),
                         wanted.references(),
                         contract.metadata(),
                         contract.ruleSet());
@@ -118,7 +107,7 @@ public final class SchemaRegistration implements RegistryChange<RegisteredSchema
     }
 
     private void requireMode(Mode mode, String name) {
-        boolean isImport = request.id() != null && request.id() >= 0;
+        boolean isImport = request.hasId();
         if (mode.isReadOnly()) {
             throw RegistryException.notPermitted("Subject " + name + " is in read-only mode");
         }
@@ -149,15 +138,23 @@ public final class SchemaRegistration implements RegistryChange<RegisteredSchema
                 request.version());
     }
 
-    private ParsedSchema parse(
-            RegistryImage image, SchemaContent content, Mode mode, boolean normalizes) {
-        // Records were written with an imported schema, even if it is invalid under the current
-        // rules.
-        ParsedSchema parsed =
-                mode == Mode.IMPORT
-                        ? parsing.parseRegistered(image, subject.context(), content)
-                        : parsing.parse(image, subject.context(), content);
-        return normalizes ? parsed.normalized() : parsed;
+    /**
+     * The GUID depends on the text, so an import keeps the one that its id has here or had in the
+     * other registry.
+     */
+    private String importedText(RegistryImage image, SchemaContent sent, ParsedSchema parsed) {
+        RegisteredSchema known = image.schema(subject.context(), id(image, sent));
+        if (known != null && parsing.parse(image, known).text().equals(parsed.text())) {
+            return known.text();
+        }
+        return sent.hasStoredLayout() && !SchemaLookup.normalizes(image, subject, isNormalized)
+                ? sent.text()
+                : parsed.text();
+    }
+
+    private Stream<RegisteredSchema> withDefinition(RegistryImage image, SchemaRequest wanted) {
+        return lookup.withDefinition(image, subject, wanted, isNormalized)
+                .filter(each -> !each.isDeleted());
     }
 
     /** Whether it has the id and the version that the request specifies, where -1 is the latest. */
@@ -170,21 +167,34 @@ public final class SchemaRegistration implements RegistryChange<RegisteredSchema
     }
 
     /**
-     * Serializers register their schema at every start, usually without its metadata and rules.
-     *
-     * @param candidates newest first
+     * The version that the request names, or null if it needs a new one. Serializers register their
+     * schema at every start, usually without its metadata and rules.
      */
-    private @Nullable RegisteredSchema registered(
-            List<RegisteredSchema> candidates,
-            DataContract sent,
-            DataContract inherited,
-            Mode mode) {
-        boolean mayOmit = mode != Mode.IMPORT && request.hasText();
-        return Stream.of(
-                        candidates.stream().filter(each -> mayOmit && sent.isSameAs(each)),
-                        candidates.stream().filter(inherited::isSameAs),
-                        candidates.stream().filter(each -> mayOmit && sent.matches(each)))
-                .flatMap(matches -> matches)
+    public @Nullable RegisteredSchema existing(RegistryImage image) {
+        RegisteredSchema latest = image.latest(subject.text());
+        if (latest == null) {
+            return null;
+        }
+        SchemaRequest wanted = completed(latest);
+        DataContract sent = wanted.contract();
+        DataContract inherited = sent.inherit(latest, Scope.config(image, subject.text()));
+        List<Predicate<RegisteredSchema>> preferences =
+                request.hasId()
+                        ? List.of(each ->
+                                sent.isSameAs(each)
+                                        && each.content()
+                                                .hasReferencesOf(
+                                                        wanted.pinned(image, subject).content()))
+                        : request.hasText()
+                                ? List.of(sent::isSameAs, inherited::isSameAs, sent::matches)
+                                : List.of(inherited::isSameAs);
+        return preferences.stream()
+                .flatMap(preferred ->
+                        withDefinition(image, wanted)
+                                .filter(each -> isRequested(each, latest))
+                                .filter(preferred)
+                                .findFirst()
+                                .stream())
                 .findFirst()
                 .orElse(null);
     }

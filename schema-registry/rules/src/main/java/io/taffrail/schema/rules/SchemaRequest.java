@@ -66,6 +66,11 @@ public record SchemaRequest(
                 : new SchemaReference(reference.name(), reference.subject(), latest.version());
     }
 
+    /** Whether it is an import. */
+    public boolean hasId() {
+        return id != null && id >= 0;
+    }
+
     boolean hasText() {
         return text != null && !text.isBlank();
     }

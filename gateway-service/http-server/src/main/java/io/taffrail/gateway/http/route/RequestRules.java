@@ -157,7 +157,7 @@ public final class RequestRules {
                         name, known.isEmpty() ? "none" : String.join(", ", known));
             } else if (route != null) {
                 String intended = Misspelling.of(name, known);
-                if (intended != null) {
+                if (intended != null && !route.is(Trait.LENIENT)) {
                     throw rejected("Unknown query parameter %s. Did you mean %s?", name, intended);
                 }
                 if (seen.size() < REPORTED_MAX && seen.add(name)) {

@@ -28,6 +28,8 @@ public record Route(
     public enum Trait {
         /** Rejects unknown and repeated parameters. */
         STRICT,
+        /** Ignores a parameter that looks misspelled, as the imitated product does. */
+        LENIENT,
         /** Deletes or overwrites something, and supports a dry run. */
         DESTRUCTIVE,
         /** Rejects a body, in which a client might have put {@code dry_run}. */

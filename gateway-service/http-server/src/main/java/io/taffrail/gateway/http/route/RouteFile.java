@@ -69,6 +69,7 @@ final class RouteFile {
             switch (words.getFirst()) {
                 case "handler" -> handler = values.getFirst();
                 case "query" -> parameters.addAll(values);
+                case "lenient" -> traits.add(Trait.LENIENT);
                 case "strict" -> traits.add(Trait.STRICT);
                 case "reject" -> inapplicable.add(inapplicable(String.join(" ", values)));
                 case "header" -> headers.addAll(values);

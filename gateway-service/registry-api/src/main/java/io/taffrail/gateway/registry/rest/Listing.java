@@ -22,9 +22,14 @@ final class Listing {
     Listing(RegistryRequest request) {
         this.request = request;
         boolean isDefault = request.context().equals(Subject.DEFAULT_CONTEXT);
-        this.prefix = request.call().query("subjectPrefix", isDefault ? ANY_CONTEXT : "");
+        // Python's client sends the prefix as subject.
+        this.prefix =
+                request.call()
+                        .query(
+                                "subjectPrefix",
+                                request.call().query("subject", isDefault ? ANY_CONTEXT : ""));
         this.context = request.context();
-        this.isDeletedOnly = request.flag("deletedOnly");
+        this.isDeletedOnly = request.isDeletedOnly();
         this.hasDeleted = isDeletedOnly || request.flag("deleted");
     }
 

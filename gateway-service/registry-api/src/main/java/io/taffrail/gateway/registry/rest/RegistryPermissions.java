@@ -11,6 +11,7 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,11 +62,51 @@ final class RegistryPermissions {
         reject(denial(request, Operation.DESCRIBE, subject, () -> null));
     }
 
-    static boolean maySee(RegistryRequest request, String subject) {
-        return denial(request, Operation.DESCRIBE, subject, () -> null) == null;
+    static boolean allows(RegistryRequest request, Operation operation, String subject) {
+        return denial(request, operation, subject, () -> null) == null;
     }
 
+    /** Whether lists show the subject. They omit the files that other teams import. */
+    static boolean maySee(RegistryRequest request, String subject) {
+        return denialByTopic(request, Operation.DESCRIBE, subject, () -> null) == null;
+    }
+
+    static boolean isDenied(RegistryRequest request, Operation operation, String subject) {
+        return request.call()
+                .caller()
+                .now()
+                .isDenied(operation, ResourceKind.TOPIC, TopicSubjects.topicOf(subject));
+    }
+
+    /**
+     * Protobuf serializers register each import under its file name. Such a subject belongs to no
+     * topic, so any producer may create it, but none may change it.
+     */
     private static @Nullable Rejection denial(
+            RegistryRequest request,
+            Operation operation,
+            String subject,
+            Supplier<@Nullable RegisteredSchema> added) {
+        Rejection rejection = denialByTopic(request, operation, subject, added);
+        if (rejection == null
+                || !subject.endsWith(".proto")
+                || isDenied(request, operation, subject)
+                || !request.call().caller().now().allowsAny(Operation.WRITE, ResourceKind.TOPIC)) {
+            return rejection;
+        }
+        boolean isShared =
+                switch (operation) {
+                    case DESCRIBE -> true;
+                    case WRITE ->
+                            !(added.get() instanceof RegisteredSchema schema)
+                                    || (schema.version() == 1
+                                            && schema.type() == SchemaType.PROTOBUF);
+                    default -> false;
+                };
+        return isShared ? null : rejection;
+    }
+
+    private static @Nullable Rejection denialByTopic(
             RegistryRequest request,
             Operation operation,
             String subject,
@@ -73,7 +114,7 @@ final class RegistryPermissions {
         CallerAccess caller = request.call().caller();
         String own = TopicSubjects.topicOf(subject);
         Rejection rejection = caller.rejection(operation, ResourceKind.TOPIC, own);
-        if (rejection == null || caller.now().isDenied(operation, ResourceKind.TOPIC, own)) {
+        if (rejection == null || isDenied(request, operation, subject)) {
             return rejection;
         }
         boolean mayBeShared = operation == Operation.DESCRIBE || operation == Operation.WRITE;

@@ -45,6 +45,11 @@ record RegistryRequest(Registry registry, HttpCall call, String context, List<St
         return PlanRequest.flag(call.request(), name);
     }
 
+    /** Python's client has its own spelling. */
+    boolean isDeletedOnly() {
+        return flag("deletedOnly") || flag("deleted_only");
+    }
+
     /** The part of a list that {@code offset} and {@code limit} select. */
     <T> List<T> page(Stream<T> all) {
         int limit = call.number("limit", -1, Integer.MIN_VALUE, Integer.MAX_VALUE);

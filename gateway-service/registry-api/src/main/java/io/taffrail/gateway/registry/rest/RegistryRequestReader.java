@@ -7,6 +7,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.schema.Compatibility;
+import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaReference;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
@@ -119,8 +120,13 @@ final class RegistryRequestReader {
                                 + each
                                 + ": use {\"name\":..,\"subject\":..,\"version\":1}");
             }
-            RegistryPermissions.requireVisible(
-                    request, Subject.within(user.context(), subject).text());
+            String used = Subject.within(user.context(), subject).text();
+            RegistryImage image = request.registry().known();
+            if (!new ReadableVersions(request, image, used)
+                    .includes(
+                            version > 0 ? image.versions(used).get(version) : image.latest(used))) {
+                RegistryPermissions.requireVisible(request, used);
+            }
             references.add(new SchemaReference(name, subject, version));
         }
         return references;

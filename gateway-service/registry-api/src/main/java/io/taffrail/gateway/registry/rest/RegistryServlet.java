@@ -77,6 +77,7 @@ public final class RegistryServlet extends RouteServlet {
         serve("contexts.list", contexts::list);
         serve("contexts.delete", contexts::delete);
         serve("registry.id", _ -> id());
+        serve("registry.deployment", _ -> NODES.objectNode().set("attributes", NODES.arrayNode()));
         serve(
                 "registry.version",
                 _ -> NODES.objectNode().put("version", version).put("commitId", ""));

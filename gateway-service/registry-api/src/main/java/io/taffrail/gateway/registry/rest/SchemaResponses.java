@@ -70,9 +70,11 @@ final class SchemaResponses {
 
     private void addContent(ObjectNode response, RegisteredSchema schema) {
         boolean isQualified =
-                request.call().query("referenceFormat", "").equalsIgnoreCase("qualified");
+                request.call()
+                        .query("referenceFormat", request.call().query("reference_format", ""))
+                        .equalsIgnoreCase("qualified");
 
-        response.put("guid", schema.content().guid().toString());
+        response.put("guid", request.registry().guidOf(schema).toString());
         if (schema.type() != SchemaType.AVRO) {
             response.put("schemaType", schema.type().name());
         }

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.registry.rest;
 
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.registry.Registry;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.plan.Plan;
@@ -34,7 +35,11 @@ final class SettingsEndpoint {
         if (request.isMethod("GET")) {
             return json(readConfig(request, subject));
         }
-        RegistryPermissions.require(request, Operation.ALTER_CONFIGS, subject);
+        boolean mayRestate =
+                request.isMethod("PUT") && subject != null && mayOnlyRestate(request, subject);
+        if (!mayRestate) {
+            RegistryPermissions.require(request, Operation.ALTER_CONFIGS, subject);
+        }
         if (request.isMethod("DELETE")) {
             return json(
                     PlannedChange.apply(
@@ -44,6 +49,17 @@ final class SettingsEndpoint {
                             (image, _) -> configPlan(image, subject, null)));
         }
         SubjectConfig wanted = requests.config(request.call());
+        if (mayRestate) {
+            RegistryImage image = registry.known();
+            if (wanted.equals(
+                    SubjectConfig.EMPTY.with(Scope.config(image, subject).compatibility()))) {
+                PlanRequest.of(request.call().request())
+                        .confirm(() -> configPlan(image, subject, image.config(subject)));
+                PlanRequest.markUnchanged(request.call().request());
+                return echo(wanted);
+            }
+            RegistryPermissions.require(request, Operation.ALTER_CONFIGS, subject);
+        }
         String alias = wanted.alias();
         if (alias != null && !alias.isEmpty()) {
             if (isContext(subject)) {
@@ -61,6 +77,18 @@ final class SettingsEndpoint {
                 SettingChanges.config(subject, wanted),
                 (image, after) -> configPlan(image, subject, after));
         return echo(wanted);
+    }
+
+    /**
+     * KafkaJS sets the compatibility after it registers a schema. A producer that cannot change it
+     * may send the current level. Nothing is stored, so a later global level still applies.
+     */
+    private boolean mayOnlyRestate(RegistryRequest request, String subject) {
+        RegistryImage image = registry.current();
+        return image.hasSubject(subject)
+                && RegistryPermissions.allows(request, Operation.WRITE, subject)
+                && (Scope.mode(image, subject).isReadOnly()
+                        || !RegistryPermissions.allows(request, Operation.ALTER_CONFIGS, subject));
     }
 
     private static Plan configPlan(

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.registry.rest;
 
-import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.registry.Registry;
 import io.taffrail.kernel.access.Operation;
@@ -18,6 +17,7 @@ import io.taffrail.schema.rules.SchemaRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.IntNode;
@@ -56,17 +56,21 @@ final class SubjectsEndpoint {
     JsonNode lookUp(RegistryRequest request) throws IOException, InterruptedException {
         RegistryImage image = registry.current();
         Subject subject = request.subject(1, image);
-        RegistryPermissions.require(request, Operation.DESCRIBE, subject.text());
+        var readable = new ReadableVersions(request, image, subject.text());
+        if (!readable.hasAny()) {
+            RegistryPermissions.require(request, Operation.DESCRIBE, subject.text());
+        }
         SchemaRequest wanted = requests.schema(request, subject);
         return new SchemaResponses(request, parsing, image)
                 .version(
-                        new SchemaLookup(parsing)
-                                .find(
-                                        image,
-                                        subject,
-                                        wanted,
-                                        request.flag("normalize"),
-                                        request.flag("deleted")));
+                        readable.find(() ->
+                                new SchemaLookup(parsing)
+                                        .find(
+                                                image,
+                                                subject,
+                                                wanted,
+                                                request.flag("normalize"),
+                                                request.flag("deleted"))));
     }
 
     JsonNode deleteSubject(RegistryRequest request) {
@@ -109,7 +113,7 @@ final class SubjectsEndpoint {
     JsonNode versions(RegistryRequest request) {
         RegistryImage image = registry.current();
         String subject = visible(request, image);
-        boolean isDeletedOnly = request.flag("deletedOnly");
+        boolean isDeletedOnly = request.isDeletedOnly();
         boolean isDeletedNegative = request.flag("deletedAsNegative");
         boolean hasDeleted = isDeletedOnly || isDeletedNegative || request.flag("deleted");
         if (image.versions(subject).isEmpty() || !hasDeleted && !image.hasSubject(subject)) {
@@ -132,24 +136,29 @@ final class SubjectsEndpoint {
     }
 
     JsonNode register(RegistryRequest request) throws IOException, InterruptedException {
-        HttpCall call = request.call();
-        Subject subject = request.subject(1, registry.current());
-        RegistryPermissions.require(request, Operation.WRITE, subject.text());
+        RegistryImage image = registry.current();
+        Subject subject = request.subject(1, image);
+        var readable = new ReadableVersions(request, image, subject.text());
+        if (!readable.hasAny()) {
+            RegistryPermissions.require(request, Operation.WRITE, subject.text());
+        }
         SchemaRequest wanted = requests.schema(request, subject);
-        if (wanted.id() != null && wanted.id() >= 0) {
+        var registration =
+                new SchemaRegistration(parsing, subject, wanted, request.flag("normalize"));
+        // Serializers register their schema at every start, which only reads it.
+        if (registration.existing(image) instanceof RegisteredSchema known
+                && readable.includes(known)) {
+            PlanRequest.markUnchanged(request.call().request());
+            return new SchemaResponses(request, parsing, image).version(known);
+        }
+        RegistryPermissions.require(request, Operation.WRITE, subject.text());
+        if (wanted.hasId()) {
             // Ids are shared by all subjects of a context.
             RegistryPermissions.require(request, Operation.ALTER_CONFIGS, null);
         }
-        var registration =
-                new SchemaRegistration(parsing, subject, wanted, request.flag("normalize"));
         RegistryPermissions.requireFor(
                 request, subject.text(), () -> registry.validate(registry.known(), registration));
-        var before = registry.known().versions(subject.text());
         RegisteredSchema registered = registry.change(registration);
-        // Serializers register their schema at every start.
-        if (registered.equals(before.get(registered.version()))) {
-            PlanRequest.markUnchanged(call.request());
-        }
         return new SchemaResponses(request, parsing, registry.image()).version(registered);
     }
 
@@ -176,7 +185,13 @@ final class SubjectsEndpoint {
     private RegisteredSchema find(
             RegistryRequest request, RegistryImage image, boolean isDeletedToo) {
         Integer version = request.version(3);
-        String subject = visible(request, image);
+        String subject = request.subject(1, image).text();
+        return new ReadableVersions(request, image, subject)
+                .find(() -> find(image, subject, version, isDeletedToo));
+    }
+
+    private static RegisteredSchema find(
+            RegistryImage image, String subject, @Nullable Integer version, boolean isDeletedToo) {
         RegisteredSchema found =
                 version == null ? image.latest(subject) : image.versions(subject).get(version);
         if (found != null && (isDeletedToo || !found.isDeleted())) {
