@@ -8,7 +8,6 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,18 +29,11 @@ final class CheckedBundles extends DefaultSslBundleRegistry {
 
     private final @Nullable String served;
     private final Map<String, PemSslBundleProperties> pemFiles;
-    private final Executor retries;
-    private @Nullable SslBundle newest;
 
     /**
      * @param served the name of the HTTP server's bundle; null if it uses none
-     * @param retries runs a task after a delay
      */
-    CheckedBundles(
-            @Nullable String served,
-            Map<String, PemSslBundleProperties> pemFiles,
-            Executor retries) {
-        this.retries = retries;
+    CheckedBundles(@Nullable String served, Map<String, PemSslBundleProperties> pemFiles) {
         this.served = served;
         this.pemFiles = pemFiles;
     }
@@ -52,42 +44,17 @@ final class CheckedBundles extends DefaultSslBundleRegistry {
                 name, name.equals(served) ? checkedAtStart(bundle, pemFiles.get(name)) : bundle);
     }
 
-    @Override
-    public synchronized void updateBundle(String name, SslBundle bundle) {
-        if (name.equals(served)) {
-            newest = bundle;
-            reload(name, bundle, true);
-        } else {
-            super.updateBundle(name, bundle);
-        }
-    }
-
-    /** Retries until the files change again, because a certificate may not be valid yet. */
-    @SuppressWarnings("ReferenceEquality")
-    private synchronized void reload(String name, SslBundle bundle, boolean isFirstAttempt) {
-        if (bundle != newest) {
-            return;
-        }
-        SslBundle next;
-        try {
-            next = checked(bundle, pemFiles.get(name));
-        } catch (RuntimeException | GeneralSecurityException e) {
-            if (isFirstAttempt) {
-                LOG.error(
-                        "the HTTPS listener keeps its current certificates, because the changed files cannot be used: {}",
-                        FailureCauses.reason(e));
-            }
-            retries.execute(() -> reload(name, bundle, false));
-            return;
-        }
-        super.updateBundle(name, next);
+    /** Replaces the HTTP server's bundle, or throws if the new one cannot work. */
+    void reload(String name, SslBundle bundle) throws GeneralSecurityException {
+        updateBundle(name, checked(bundle, pemFiles.get(name)));
     }
 
     /**
      * @param files null unless the bundle is in PEM format
      * @throws IllegalArgumentException if the certificate cannot work
      */
-    static SslBundle checkedAtStart(SslBundle bundle, @Nullable PemSslBundleProperties files) {
+    private static SslBundle checkedAtStart(
+            SslBundle bundle, @Nullable PemSslBundleProperties files) {
         try {
             return checked(bundle, files);
         } catch (RuntimeException | GeneralSecurityException e) {
@@ -99,6 +66,8 @@ final class CheckedBundles extends DefaultSslBundleRegistry {
     private static SslBundle checked(SslBundle given, @Nullable PemSslBundleProperties files)
             throws GeneralSecurityException {
         SslBundle bundle = files == null ? given : inOrder(given, files.getKeystore());
+        // Spring reads a store at its first use, which must not be after the bundle is replaced.
+        var _ = bundle.getStores().getTrustStore();
         KeyStore own = presented(bundle);
         if (own != null) {
             Certificates.check(own, password(bundle), true);

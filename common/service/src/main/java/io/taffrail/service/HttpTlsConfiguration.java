@@ -3,8 +3,6 @@ package io.taffrail.service;
 import io.taffrail.certificate.TrustedAuthorities;
 import io.taffrail.protocol.security.ServedCertificates;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -56,18 +54,18 @@ public class HttpTlsConfiguration {
         return tls;
     }
 
-    @Bean
-    DefaultSslBundleRegistry sslBundleRegistry(
+    @Bean(initMethod = "start")
+    HttpsCertificates httpsCertificates(
             ServerProperties server,
             SslProperties ssl,
             ObjectProvider<SslBundleRegistrar> registrars) {
-        var registry =
-                new CheckedBundles(
-                        WebServerTls.bundle(server.getSsl()),
-                        ssl.getBundle().getPem(),
-                        CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS));
-        registrars.orderedStream().forEach(each -> each.registerBundles(registry));
-        return registry;
+        return new HttpsCertificates(
+                server.getSsl(), ssl.getBundle(), registrars.orderedStream().toList());
+    }
+
+    @Bean
+    DefaultSslBundleRegistry sslBundleRegistry(HttpsCertificates certificates) {
+        return certificates.bundles();
     }
 
     /** Runs before any other bean is created, because clients keep the context that they find. */

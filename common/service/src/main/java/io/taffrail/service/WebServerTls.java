@@ -2,8 +2,8 @@ package io.taffrail.service;
 
 import io.taffrail.protocol.security.ServedCertificates;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -15,13 +15,12 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
-import org.springframework.boot.web.server.WebServerSslBundle;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.core.Ordered;
 
 /**
  * The HTTP server's certificates. Those that {@code server.ssl} names are put into a Spring SSL
- * bundle, which reloads them when their files change.
+ * bundle, which {@link HttpsCertificates} reloads.
  */
 public final class WebServerTls
         implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
@@ -30,6 +29,9 @@ public final class WebServerTls
 
     /** Defined in {@code http-tls.properties}. */
     private static final String BUNDLE = "taffrail-http";
+
+    /** The bundle for {@code server.ssl.key-store}. */
+    static final String STORE_BUNDLE = "taffrail-http-store";
 
     private static final String LISTENER = "HTTPS";
 
@@ -51,28 +53,17 @@ public final class WebServerTls
     public void customize(TomcatServletWebServerFactory factory) {
         Ssl ssl = factory.getSsl();
         if (ssl != null && bundle(ssl) != null) {
-            reportIgnored(ssl);
+            if (!STORE_BUNDLE.equals(bundle(ssl))) {
+                reportIgnored(ssl);
+            }
             ssl.setBundle(bundle(ssl));
         }
     }
 
-    /**
-     * Adds the server's certificate to those of the process.
-     *
-     * @throws IllegalArgumentException if it is in a key store file and cannot work
-     */
+    /** Adds the server's certificate to those of the process. */
     void register(ServedCertificates served) {
-        Ssl ssl = server.getSsl();
-        if (ssl == null || !ssl.isEnabled()) {
-            return;
-        }
-        String bundle = bundle(ssl);
-        if (bundle == null) {
-            KeyStore own =
-                    CheckedBundles.presented(
-                            CheckedBundles.checkedAtStart(WebServerSslBundle.get(ssl), null));
-            served.add(LISTENER, () -> own);
-        } else {
+        String bundle = bundle(server.getSsl());
+        if (bundle != null) {
             served.add(LISTENER, () -> CheckedBundles.presented(bundles.getBundle(bundle)));
         }
     }
@@ -98,12 +89,13 @@ public final class WebServerTls
         });
     }
 
-    /** The name of the server's bundle; null without TLS, or with a key store file. */
+    /** The name of the server's bundle; null without TLS. */
     static @Nullable String bundle(@Nullable Ssl ssl) {
         if (ssl == null || !ssl.isEnabled()) {
             return null;
         }
-        return ssl.getBundle() == null && ssl.getCertificate() != null ? BUNDLE : ssl.getBundle();
+        return Objects.requireNonNullElse(
+                ssl.getBundle(), ssl.getCertificate() != null ? BUNDLE : STORE_BUNDLE);
     }
 
     /**
@@ -113,19 +105,14 @@ public final class WebServerTls
     public @Nullable SSLContext ofClient() {
         Ssl ssl = server.getSsl();
         String bundle = bundle(ssl);
-        if (ssl == null || !ssl.isEnabled()) {
+        if (ssl == null || bundle == null) {
             return null;
         }
-        SslBundle own =
-                bundle == null
-                        ? CheckedBundles.checkedAtStart(WebServerSslBundle.get(ssl), null)
-                        : bundles.getBundle(bundle);
+        SslBundle own = bundles.getBundle(bundle);
         var trust = new PeerTrust(own);
         var keys = new PeerKeys(own, ssl.getClientAuth() == Ssl.ClientAuth.NEED);
-        if (bundle != null) {
-            bundles.addBundleUpdateHandler(bundle, trust::update);
-            bundles.addBundleUpdateHandler(bundle, keys::update);
-        }
+        bundles.addBundleUpdateHandler(bundle, trust::update);
+        bundles.addBundleUpdateHandler(bundle, keys::update);
         try {
             SSLContext context = SSLContext.getInstance(own.getProtocol());
             context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);

@@ -4,21 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.protocol.security.Certificates;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.ssl.JksSslBundleProperties;
+import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
+import org.springframework.boot.autoconfigure.ssl.SslProperties;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleKey;
 import org.springframework.boot.ssl.SslStoreBundle;
+import org.springframework.boot.web.server.Ssl;
 
 @Tag("system")
 class CheckedBundlesTest {
@@ -27,8 +32,7 @@ class CheckedBundlesTest {
 
     private static KeyStore store;
 
-    private final Queue<Runnable> retries = new ArrayDeque<>();
-    private final CheckedBundles bundles = new CheckedBundles("web", Map.of(), retries::add);
+    private final CheckedBundles bundles = new CheckedBundles("web", Map.of());
 
     @BeforeAll
     static void createStore(@TempDir Path directory) throws Exception {
@@ -82,24 +86,56 @@ class CheckedBundlesTest {
         assertThat(presented()).containsOnly((X509Certificate) own);
     }
 
-    @Test
-    void aRejectedReloadIsRetriedUntilItWorksOrIsReplaced() throws Exception {
-        KeyStore changing = KeyStore.getInstance("PKCS12");
-        changing.load(null, null);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStoreThatChangesThroughAnotherPathIsReloadedIfItCanWork(
+            boolean isBundle, @TempDir Path directory) throws Exception {
+        Path outside = directory.resolve("outside.p12");
+        write(outside, "current");
+        String mounted = Files.createLink(directory.resolve("mounted.p12"), outside).toString();
+        var server = new Ssl();
+        var jks = new JksSslBundleProperties();
+        jks.getKeystore().setLocation("file:" + mounted);
+        jks.getKeystore().setPassword(PASSWORD);
+        var defined = new SslProperties.Bundles();
+        defined.getJks().put("web", jks);
+        if (isBundle) {
+            server.setBundle("web");
+        } else {
+            server.setKeyStore(mounted);
+            server.setKeyStorePassword(PASSWORD);
+        }
+
+        try (var https =
+                new HttpsCertificates(
+                        server,
+                        defined,
+                        List.of(registry ->
+                                registry.registerBundle("web", PropertiesSslBundle.get(jks))))) {
+            for (String[] step : new String[][] {{"old", "current"}, {"next", "next"}}) {
+                write(outside, step[0]);
+                https.refresh();
+                assertThat(
+                                Certificates.all(
+                                                CheckedBundles.presented(
+                                                        https.bundles()
+                                                                .getBundle(
+                                                                        WebServerTls.bundle(
+                                                                                server))))
+                                        .getFirst())
+                        .isEqualTo(store.getCertificate(step[1]));
+            }
+        }
+    }
+
+    private static void write(Path file, String alias) throws Exception {
+        KeyStore one = KeyStore.getInstance("PKCS12");
+        one.load(null, null);
         var protection = new KeyStore.PasswordProtection(PASSWORD.toCharArray());
-        changing.setEntry("key", store.getEntry("old", protection), protection);
-        bundles.registerBundle("web", bundle(store, "current"));
-
-        bundles.updateBundle("web", bundle(store, "old"));
-        bundles.updateBundle("web", bundle(changing, "key"));
-        retries.remove().run();
-        retries.remove().run();
-        assertThat(presented().getFirst()).isEqualTo(store.getCertificate("current"));
-
-        changing.setEntry("key", store.getEntry("next", protection), protection);
-        retries.remove().run();
-        assertThat(presented().getFirst()).isEqualTo(store.getCertificate("next"));
-        assertThat(retries).isEmpty();
+        one.setEntry("key", store.getEntry(alias, protection), protection);
+        try (var out = Files.newOutputStream(file)) {
+            one.store(out, PASSWORD.toCharArray());
+        }
     }
 
     private List<X509Certificate> presented() {

@@ -24,6 +24,7 @@ class WebServerTlsTest {
         ssl.setEnabledProtocols(new String[] {"TLSv1.3"});
         assertThat(ignored(ssl)).isEmpty();
 
+        ssl.setBundle(null);
         ssl.setCertificate("file:node.pem");
 
         assertThat(ignored(ssl)).containsExactly("server.ssl.key-store", "server.ssl.trust-store");

@@ -36,8 +36,6 @@ public final class NodeSecurity implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSecurity.class);
 
     /** The interval at which the certificate files are checked for changes. */
-    private static final int RELOAD_INTERVAL_S = 5;
-
     private static final int IDLE_S = 30;
 
     private final ListenerSettings settings;
@@ -319,8 +317,8 @@ public final class NodeSecurity implements AutoCloseable {
         if (keys.isEmpty()) {
             work.scheduleWithFixedDelay(
                     this::reloadChangedKeys,
-                    RELOAD_INTERVAL_S,
-                    RELOAD_INTERVAL_S,
+                    CertificateFiles.POLL_INTERVAL_S,
+                    CertificateFiles.POLL_INTERVAL_S,
                     TimeUnit.SECONDS);
         }
         keys.add(opened);

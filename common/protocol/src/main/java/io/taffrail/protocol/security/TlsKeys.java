@@ -9,12 +9,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -46,11 +43,8 @@ final class TlsKeys {
     private final boolean isServer;
     private final boolean isForNodes;
     private final Consumer<Stores> requirement;
+    private final CertificateFiles watched;
     private volatile Opened opened;
-
-    // Only refresh() reads and writes these.
-    private List<Stamp> loadedStamps;
-    private List<Stamp> rejectedStamps = List.of();
 
     /**
      * The most recently loaded context and stores.
@@ -72,9 +66,6 @@ final class TlsKeys {
             @Nullable KeyStore trusted,
             boolean isServerOnly) {}
 
-    /** The attributes that change when a file is replaced; empty for a missing file. */
-    private record Stamp(@Nullable FileTime modified, long bytes, @Nullable Object key) {}
-
     /**
      * @param owner the name of their user, for messages
      * @param settings Kafka's settings that begin with {@code ssl.}
@@ -93,7 +84,16 @@ final class TlsKeys {
         this.owner = owner;
         this.settings = settings;
         this.isServer = isServer;
-        this.loadedStamps = stamps();
+        this.watched =
+                new CertificateFiles(
+                        owner,
+                        Stream.of(
+                                        SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG,
+                                        SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
+                                .map(settings::get)
+                                .filter(Objects::nonNull)
+                                .map(Path::of)
+                                .toList());
         try {
             this.opened = open();
         } catch (RuntimeException | GeneralSecurityException | IOException e) {
@@ -170,35 +170,20 @@ final class TlsKeys {
         return own == null ? "none" : Certificates.describe(own);
     }
 
-    /**
-     * Reloads the files if they have changed and are usable. Rejected files are tried again,
-     * because a certificate may not be valid yet. It blocks, so do not call it on an event loop.
-     */
-    synchronized void refresh() {
-        List<Stamp> now = stamps();
-        if (now.equals(loadedStamps)) {
-            return;
-        }
-        try {
+    /** Reloads the files if they have changed and are usable. It blocks. */
+    void refresh() {
+        watched.refresh(() -> {
             Opened next = open();
             if (opened.isTrusted() && !next.isTrusted()) {
                 throw new IllegalArgumentException(UNTRUSTED);
             }
             opened = next;
-            loadedStamps = now;
+
             LOG.info(
                     "{} reloaded its certificates and now uses the certificate of {}",
                     owner,
                     subject());
-        } catch (RuntimeException | GeneralSecurityException | IOException e) {
-            if (!now.equals(rejectedStamps)) {
-                rejectedStamps = now;
-                LOG.error(
-                        "{} keeps its current certificates, because the changed files cannot be used: {}",
-                        owner,
-                        FailureCauses.reason(e));
-            }
-        }
+        });
     }
 
     private Opened open() throws GeneralSecurityException, IOException {
@@ -292,24 +277,5 @@ final class TlsKeys {
                 .findFirst()
                 .map(password -> password.value().toCharArray())
                 .orElse(null);
-    }
-
-    private List<Stamp> stamps() {
-        return Stream.of(
-                        SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG,
-                        SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
-                .map(settings::get)
-                .filter(Objects::nonNull)
-                .map(location -> stamp(Path.of(location)))
-                .toList();
-    }
-
-    private static Stamp stamp(Path file) {
-        try {
-            var found = Files.readAttributes(file, BasicFileAttributes.class);
-            return new Stamp(found.lastModifiedTime(), found.size(), found.fileKey());
-        } catch (IOException e) {
-            return new Stamp(null, 0, null);
-        }
     }
 }
