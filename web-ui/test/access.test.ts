@@ -49,6 +49,12 @@ describe("a group", () => {
 });
 
 describe("a preset", () => {
+  it("covers the webhooks of exactly its topics", () => {
+    expect(grantsOf("webhook", { topic: "pay" }, "LITERAL").at(-1)?.resource_name).toBe("webhook:pay:");
+    expect(grantsOf("webhook", { topic: "pay" }, "PREFIXED").at(-1)?.resource_name).toBe("webhook:pay");
+    expect(grantsOf("webhook", { topic: "*" }, "LITERAL").at(-1)?.resource_name).toBe("webhook:");
+  });
+
   it("grants nothing until its required names are given", () =>
     expect(grantsOf("consumer", { topic: "orders" }, "LITERAL")).toEqual([]));
 

@@ -4,7 +4,7 @@ import type { Operation } from "../../session/session";
 
 export type Grant = Pick<Acl, "resource_type" | "resource_name" | "pattern_type" | "operation">;
 type Pattern = Acl["pattern_type"];
-export type Preset = "producer" | "consumer" | "streams" | "operator";
+export type Preset = "producer" | "consumer" | "queue" | "webhook" | "streams" | "operator";
 export type Names = Partial<Record<"topic" | "group" | "transaction" | "application" | "output", string>>;
 
 export const PRESETS: Record<
@@ -25,6 +25,14 @@ export const PRESETS: Record<
       { key: "group", label: "Consumer group" },
     ],
   },
+  queue: {
+    name: "Queue owner",
+    fields: [
+      { key: "topic", label: "Topic" },
+      { key: "group", label: "Queue" },
+    ],
+  },
+  webhook: { name: "Webhook owner", fields: [{ key: "topic", label: "Topic" }] },
   streams: {
     name: "Streams application",
     fields: [
@@ -41,6 +49,15 @@ const on = (type: ResourceType, name: string, pattern: Pattern, ...operations: O
     ? []
     : operations.map((operation) => ({ resource_type: type, resource_name: name, pattern_type: pattern, operation }));
 
+const ofOwner = (group: string, pattern: Pattern): Grant[] =>
+  on("GROUP", group, pattern, "READ", "DELETE", "ALTER_CONFIGS");
+
+/** The prefix of the groups webhook:TOPIC:NAME. */
+function webhookGroups(topic: string, pattern: Pattern): string {
+  if (pattern === "PREFIXED") return `webhook:${topic}`;
+  return topic === "*" ? "webhook:" : `webhook:${topic}:`;
+}
+
 /** Empty until the required names are given. The pattern applies to all names except the application id. */
 export function grantsOf(preset: Preset, names: Names, pattern: Pattern): Grant[] {
   if (PRESETS[preset].fields.some(({ key, isOptional }) => isOptional !== true && (names[key] ?? "") === "")) return [];
@@ -53,6 +70,10 @@ export function grantsOf(preset: Preset, names: Names, pattern: Pattern): Grant[
       ];
     case "consumer":
       return [...on("TOPIC", topic, pattern, "READ"), ...on("GROUP", group, pattern, "READ")];
+    case "queue":
+      return [...on("TOPIC", topic, pattern, "READ"), ...ofOwner(group, pattern)];
+    case "webhook":
+      return [...on("TOPIC", topic, pattern, "READ"), ...ofOwner(webhookGroups(topic, pattern), "PREFIXED")];
     case "streams":
       // Streams derives the names of internal topics and transactions from the application id.
       return [

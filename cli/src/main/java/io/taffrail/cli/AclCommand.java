@@ -55,7 +55,7 @@ final class AclCommand {
                 description =
                         "read, write, create, delete, alter, describe, describe_configs,"
                                 + " alter_configs, cluster_action, idempotent_write or all."
-                                + " The presets are producer, consumer, streams and operator.")
+                                + " The presets are producer, consumer, queue, webhook, streams and operator.")
         private List<String> operations = new ArrayList<>();
 
         @Option(

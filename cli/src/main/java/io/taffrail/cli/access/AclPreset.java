@@ -1,5 +1,6 @@
 package io.taffrail.cli.access;
 
+import static org.apache.kafka.common.acl.AclOperation.ALTER_CONFIGS;
 import static org.apache.kafka.common.acl.AclOperation.CREATE;
 import static org.apache.kafka.common.acl.AclOperation.DELETE;
 import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
@@ -14,6 +15,7 @@ import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.kernel.access.Webhook;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +33,8 @@ import org.apache.kafka.common.resource.ResourceType;
 public enum AclPreset {
     PRODUCER(List.of("--topic"), List.of("--transactional-id")),
     CONSUMER(List.of("--topic", "--group"), List.of()),
+    QUEUE(List.of("--topic", "--group"), List.of()),
+    WEBHOOK(List.of("--topic"), List.of()),
     STREAMS(List.of("--application-id", "--topic"), List.of("--output-topic")),
     OPERATOR(List.of(), List.of());
 
@@ -81,6 +85,14 @@ public enum AclPreset {
                             Stream.of(
                                     on(TOPIC, topic, pattern, READ),
                                     on(GROUP, names.getOrDefault("--group", ""), pattern, READ));
+                    case QUEUE ->
+                            Stream.of(
+                                    on(TOPIC, topic, pattern, READ),
+                                    ofOwner(names.getOrDefault("--group", ""), pattern));
+                    case WEBHOOK ->
+                            Stream.of(
+                                    on(TOPIC, topic, pattern, READ),
+                                    ofOwner(webhookGroups(topic, pattern), PREFIXED));
                     // Streams derives the names of internal topics and transactions from its id.
                     case STREAMS ->
                             Stream.of(
@@ -114,6 +126,16 @@ public enum AclPreset {
                                     on(TRANSACTIONAL_ID, "*", LITERAL, DESCRIBE));
                 };
         return grants.flatMap(List::stream).toList();
+    }
+
+    private static List<Grant> ofOwner(String group, PatternType pattern) {
+        return on(GROUP, group, pattern, READ, DELETE, ALTER_CONFIGS);
+    }
+
+    /** The prefix of the groups {@code webhook:TOPIC:NAME}. */
+    private static String webhookGroups(String topic, PatternType pattern) {
+        return Webhook.Id.GROUP_PREFIX
+                + (pattern == PREFIXED ? topic : topic.equals("*") ? "" : topic + ":");
     }
 
     /** Empty for the empty name of an option that was not given. */
