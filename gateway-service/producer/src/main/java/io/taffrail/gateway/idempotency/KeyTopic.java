@@ -23,12 +23,12 @@ final class KeyTopic {
 
     private static final String STATE = CoordinatedTopics.TRANSACTION_STATE;
     private static final short DEFAULTED = -1;
+
+    /** Without the default retention, so that an override is someone's choice. */
     private static final Map<String, String> SETTINGS =
             Map.of(
                     TopicConfigs.CLEANUP_POLICY,
                     "delete",
-                    TopicConfigs.RETENTION_MS,
-                    Long.toString(IdempotencyTopic.RETENTION_MS),
                     TopicConfigs.SEGMENT_BYTES,
                     Integer.toString(100 << 20));
 

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,13 +24,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param element its part of the body; null if it is the whole body
  * @param identity what a retry has in common with it
+ * @param validationTokens the JSON array with which Microsoft Graph proves the origin of all
+ *     elements
  */
 public record InboundEvent(
         byte @Nullable [] element,
         byte @Nullable [] id,
         byte @Nullable [] identity,
         byte @Nullable [] type,
-        byte @Nullable [] key) {
+        byte @Nullable [] key,
+        byte @Nullable [] validationTokens) {
+
+    /** Every element repeats the tokens, so a request with more is stored whole. */
+    private static final int TOKEN_BYTES_MAX = 16 << 10;
 
     private static final String FORM_FIELD = "payload=";
     private static final FieldSource OUTER_TYPE = FieldSource.parse("type", "/type");
@@ -48,12 +55,26 @@ public record InboundEvent(
                         || Stream.of(config.idFrom(), config.typeFrom(), config.keyFrom())
                                 .anyMatch(source -> source != null && !source.isHeader());
         byte[] json = needsJson ? FieldSource.json(payload(body)) : null;
+        byte[] tokens =
+                json != null && config.sender() == Sender.MICROSOFT_GRAPH
+                        ? validationTokens(json)
+                        : null;
         return array == null
                         || json == null
+                        || (tokens != null && tokens.length > TOKEN_BYTES_MAX)
                         || FieldSource.elements(array, json).findAny().isEmpty()
-                ? Stream.of(of(config, headers, null, body, json))
+                ? Stream.of(of(config, headers, null, body, json, null))
                 : FieldSource.elements(array, json)
-                        .map(element -> of(config, headers, element, element, element));
+                        .map(element -> of(config, headers, element, element, element, tokens));
+    }
+
+    private static byte @Nullable [] validationTokens(byte[] json) {
+        String tokens =
+                FieldSource.elements("/validationTokens", json)
+                        .limit(TOKEN_BYTES_MAX)
+                        .map(each -> new String(each, UTF_8))
+                        .collect(Collectors.joining(","));
+        return tokens.isEmpty() ? null : ("[" + tokens + "]").getBytes(UTF_8);
     }
 
     /** What is known about a request whose body is rejected. */
@@ -64,6 +85,7 @@ public record InboundEvent(
                 read(config.idFrom(), headers, null),
                 null,
                 read(config.typeFrom(), headers, null),
+                null,
                 null);
     }
 
@@ -72,7 +94,8 @@ public record InboundEvent(
             Function<String, @Nullable String> headers,
             byte @Nullable [] element,
             byte[] content,
-            byte @Nullable [] json) {
+            byte @Nullable [] json,
+            byte @Nullable [] tokens) {
         byte[] id = read(config.idFrom(), headers, json);
         byte[] identity = identity(config, id, content, json);
         byte[] type = read(config.typeFrom(), headers, json);
@@ -88,7 +111,8 @@ public record InboundEvent(
                 id == null ? identity : id,
                 identity,
                 type,
-                read(config.keyFrom(), headers, json));
+                read(config.keyFrom(), headers, json),
+                tokens);
     }
 
     private static byte @Nullable [] identity(

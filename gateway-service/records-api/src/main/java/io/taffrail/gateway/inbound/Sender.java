@@ -3,6 +3,8 @@ package io.taffrail.gateway.inbound;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -280,5 +282,16 @@ public enum Sender {
         return row.lines()
                 .map(line -> line.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+    }
+
+    /** The query as the sender signs it. HubSpot decodes twelve characters first. */
+    public String signedQuery(String query) {
+        return this == HUBSPOT
+                ? Pattern.compile("(?i)%(2[14789ACF]|3[ABF]|40)")
+                        .matcher(query)
+                        .replaceAll(each ->
+                                Matcher.quoteReplacement(
+                                        Character.toString(Integer.parseInt(each.group(1), 16))))
+                : query;
     }
 }

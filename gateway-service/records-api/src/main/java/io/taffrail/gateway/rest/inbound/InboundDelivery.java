@@ -313,6 +313,17 @@ final class InboundDelivery {
                         .distinct()
                         .toList(),
                 headers);
+        if (verified.element() != null
+                && call.mediaType().equals("application/cloudevents-batch+json")) {
+            headers.replaceAll(each ->
+                    each.key().equals("content-type")
+                            ? new RecordHeader(
+                                    each.key(), "application/cloudevents+json".getBytes(UTF_8))
+                            : each);
+        }
+        if (verified.validationTokens() != null) {
+            headers.add(new RecordHeader("validation-tokens", verified.validationTokens()));
+        }
         return ProduceRequest.typed(
                 call,
                 new NewRecord(

@@ -10,18 +10,21 @@ import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.plan.Effect;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raises the defaults that would lose or duplicate a sender's events. It leaves an operator's lower
- * limits alone.
+ * Raises the defaults that would lose or duplicate a sender's events. It leaves the values that an
+ * operator has chosen alone.
  */
 final class SenderDefaults {
 
@@ -29,6 +32,13 @@ final class SenderDefaults {
     private static final int RECORD_BYTES = (10 << 20) + (64 << 10);
 
     private static final long MARGIN_MS = TimeUnit.HOURS.toMillis(12);
+
+    /**
+     * Added to a raised retention, to tell it from the same number of hours that an operator has
+     * set.
+     */
+    private static final long RAISED_MARK_MS = 1;
+
     private static final long METADATA_WAIT_MS = 5_000;
 
     private final InboundServices services;
@@ -48,21 +58,40 @@ final class SenderDefaults {
     List<Raise> plan(CallerAccess caller, String topic, InboundConfig config) {
         List<Raise> raises = new ArrayList<>();
         if (hasLowDefault(topic)
+                && services.pipeline()
+                                .topics()
+                                .configs()
+                                .topicValue(
+                                        Map.of(), TopicConfigs.key(TopicConfigs.MAX_MESSAGE_BYTES))
+                                .source()
+                        == ConfigSource.DEFAULT
                 && (services.metadata().image().topic(topic) == null
                         || caller.now()
                                 .allows(Operation.ALTER_CONFIGS, ResourceKind.TOPIC, topic))) {
             raises.add(new Raise(topic, TopicConfigs.MAX_MESSAGE_BYTES, RECORD_BYTES));
         }
         if (config.recognizesRetries()
-                && keysKeptMs() >= IdempotencyTopic.RETENTION_MS
+                && !isRetentionChosen()
                 && keysKeptMs() <= config.sender().retryPeriodMs()) {
             raises.add(
                     new Raise(
                             IdempotencyTopic.NAME,
                             TopicConfigs.RETENTION_MS,
-                            config.sender().retryPeriodMs() + MARGIN_MS));
+                            raisedMs(config.sender())));
         }
         return raises;
+    }
+
+    private static long raisedMs(Sender sender) {
+        return sender.retryPeriodMs() + MARGIN_MS + RAISED_MARK_MS;
+    }
+
+    private boolean isRetentionChosen() {
+        return services.metadata()
+                        .image()
+                        .configs(ConfigResource.topic(IdempotencyTopic.NAME))
+                        .containsKey(TopicConfigs.RETENTION_MS)
+                && Stream.of(Sender.values()).noneMatch(each -> raisedMs(each) == keysKeptMs());
     }
 
     /** The topics must exist. */

@@ -147,7 +147,10 @@ final class Verification {
             return List.of("");
         }
         String path = entry.endpoint().path();
-        String query = call.request().getQueryString();
+        String query =
+                call.request().getQueryString() instanceof String sent
+                        ? entry.config().sender().signedQuery(sent)
+                        : null;
         String host =
                 Objects.requireNonNullElse(
                                 call.header("X-Forwarded-Host"),
