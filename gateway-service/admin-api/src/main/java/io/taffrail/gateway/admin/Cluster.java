@@ -296,7 +296,19 @@ public final class Cluster {
                 .confirm(plan, () -> execute(admin().alterConfigs(resource, changes, true)));
         execute(admin().alterConfigs(resource, changes, validateOnly));
         if (!validateOnly) {
-            awaitVisible(image -> ConfigChanges.areApplied(image.configs(resource), changes));
+            awaitSettings(image -> ConfigChanges.areApplied(image.configs(resource), changes));
+        }
+    }
+
+    /**
+     * Catches up with the controller. The requested values may never appear, because it removes
+     * some and another request can overwrite them.
+     *
+     * @param shown the fallback while no controller responds
+     */
+    void awaitSettings(Predicate<MetadataImage> shown) {
+        if (!metadata.refresh().join()) {
+            awaitVisible(shown);
         }
     }
 

@@ -64,7 +64,7 @@ public final class ManyTopicConfigsController {
             }
         });
         if (!validateOnly) {
-            cluster.awaitVisible(image ->
+            cluster.awaitSettings(image ->
                     changes.entrySet().stream()
                             .allMatch(each ->
                                     ConfigChanges.areApplied(

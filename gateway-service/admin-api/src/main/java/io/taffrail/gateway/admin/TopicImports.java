@@ -64,7 +64,7 @@ public final class TopicImports {
                 }
             }
             if (!validateOnly) {
-                cluster.awaitVisible(
+                cluster.awaitSettings(
                         image -> batch.stream().allMatch(change -> isApplied(change, image)));
             }
         }

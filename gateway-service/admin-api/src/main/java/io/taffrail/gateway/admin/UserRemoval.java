@@ -9,16 +9,24 @@ import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.Creator;
 import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.config.DeadLetterPermissions;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
  * The resources that are removed with a user.
  *
+ * @param work the stored work that runs as the user, and stops
  * @param removesAcls false if a resource without ACLs is open to everyone
  */
 record UserRemoval(
@@ -27,10 +35,12 @@ record UserRemoval(
         List<String> keys,
         List<String> groups,
         List<Acl> acls,
+        List<String> work,
         boolean removesAcls,
         boolean isLastAdministrator) {
 
-    static UserRemoval of(AccessImage access, CallerAccess sender, String user) {
+    static UserRemoval of(MetadataImage image, CallerAccess sender, String user) {
+        AccessImage access = image.access();
         AccessRules rules = sender.rules();
         boolean removesAcls = rules.settings().areAclsOn() && !rules.settings().allowsWithoutAcl();
         return new UserRemoval(
@@ -47,31 +57,68 @@ record UserRemoval(
                                         && acl.isAllowed()
                                         && acl.principal().equals(Principal.user(user)))
                         .toList(),
+                work(image, user),
                 removesAcls,
                 rules.settings().areAclsOn()
                         && AccountChecks.administrators(access, sender).equals(List.of(user)));
     }
 
+    private static List<String> work(MetadataImage image, String user) {
+        AccessImage access = image.access();
+        Map<String, Creator> all = new TreeMap<>();
+        access.webhooks()
+                .forEach((id, each) ->
+                        all.put(
+                                "webhook %s of topic %s".formatted(id.name(), id.topic()),
+                                new Creator(each.creator(), each.authorizedMs())));
+        access.inbound()
+                .forEach((id, each) ->
+                        all.put(
+                                "inbound endpoint %s of topic %s".formatted(id.name(), id.topic()),
+                                each.creator()));
+        for (ConfigResource each : image.configuredResources()) {
+            if (DeadLetterPermissions.creator(image, each.name()) instanceof Creator creator) {
+                all.put("dead letters of group " + each.name(), creator);
+            }
+        }
+        all.values()
+                .removeIf(each ->
+                        !each.caller().principal().equals(Principal.user(user))
+                                || each.rejection(Creator.Unauthenticated.ANONYMOUS, access)
+                                        != null);
+        return List.copyOf(all.keySet());
+    }
+
     boolean isEmpty() {
-        return !hasPassword && keys.isEmpty() && groups.isEmpty() && acls.isEmpty();
+        return !hasPassword
+                && keys.isEmpty()
+                && groups.isEmpty()
+                && acls.isEmpty()
+                && work.isEmpty();
     }
 
     Plan plan(List<String> salts) {
         return new Plan(
-                "delete_user",
-                List.of(
-                        Plan.target(
-                                "user_name",
-                                user,
-                                "exists",
-                                hasPassword,
-                                "api_keys",
-                                String.join(",", keys),
-                                "groups",
-                                String.join(",", groups),
-                                "acls",
-                                acls.size())),
-                salts + " " + acls);
+                        "delete_user",
+                        List.of(
+                                Plan.target(
+                                        "user_name",
+                                        user,
+                                        "exists",
+                                        hasPassword,
+                                        "api_keys",
+                                        String.join(",", keys),
+                                        "groups",
+                                        String.join(",", groups),
+                                        "acls",
+                                        acls.size(),
+                                        "stored_work",
+                                        String.join(",", work))),
+                        salts + " " + acls)
+                .withEffects(() ->
+                        work.stream()
+                                .map(each -> Effect.note("This stops the " + each + "."))
+                                .toList());
     }
 
     /**

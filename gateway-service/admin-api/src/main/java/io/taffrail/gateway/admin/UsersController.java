@@ -116,7 +116,7 @@ public final class UsersController {
         AccessImage access = cluster.image(clusterId).access();
         AccountChecks.requirePermitted(
                 CredentialPermissions.passwordRejection(cluster.caller().now(), user));
-        var removal = UserRemoval.of(access, cluster.caller(), user);
+        var removal = UserRemoval.of(cluster.image(), cluster.caller(), user);
         boolean isForced = PlanRequest.flag(request, "force");
         if (removal.isEmpty()) {
             AccountChecks.requireNoPrefix(Principal.USER, user);
@@ -126,7 +126,7 @@ public final class UsersController {
                     404,
                     "User "
                             + user
-                            + " has no password, API key, group or ACL. To revoke an external user's tokens anyway, add force=true.");
+                            + " has no password, API key, group, ACL or stored work. To revoke an external user's tokens anyway, add force=true.");
         }
         if (removal.isLastAdministrator() && !isForced) {
             throw AccountChecks.lastAdministrator(user);

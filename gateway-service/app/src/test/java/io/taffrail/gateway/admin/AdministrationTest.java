@@ -3,6 +3,8 @@ package io.taffrail.gateway.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCompactionResponse;
 import java.net.http.HttpClient;
@@ -423,5 +425,19 @@ class AdministrationTest {
                         .method(method, BodyPublishers.ofString(body))
                         .build(),
                 BodyHandlers.ofString());
+    }
+
+    @Test
+    void aValueThatTheControllerDoesNotStoreIsConfirmed() throws Exception {
+        short level = gateway.cluster().image().featureLevel(RulesLevels.FEATURE);
+        gateway.cluster()
+                .apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.PASSIVE_MODE));
+        var response =
+                post(
+                        CLUSTER + "/broker-configs:alter",
+                        "{\"data\":[{\"name\":\"cluster.passive\",\"value\":\"false\"}]}");
+        gateway.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, level));
+
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(204);
     }
 }

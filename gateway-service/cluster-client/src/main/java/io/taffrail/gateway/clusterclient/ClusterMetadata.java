@@ -51,4 +51,12 @@ public interface ClusterMetadata {
      * Completes with true once the image satisfies the predicate, or with false after the timeout.
      */
     CompletableFuture<Boolean> await(Predicate<MetadataImage> wanted, long timeoutMs);
+
+    /**
+     * Completes with true once the image has every change that was committed before the call, or
+     * with false if no controller confirms that.
+     */
+    default CompletableFuture<Boolean> refresh() {
+        return CompletableFuture.completedFuture(false);
+    }
 }

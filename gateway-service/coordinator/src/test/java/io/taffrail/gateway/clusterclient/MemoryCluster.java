@@ -391,6 +391,11 @@ public final class MemoryCluster extends MemoryFaults
     }
 
     @Override
+    public CompletableFuture<Boolean> refresh() {
+        return linked.refresh();
+    }
+
+    @Override
     public CompletableFuture<Boolean> await(Predicate<MetadataImage> wanted, long timeoutMs) {
         return linked.await(wanted, timeoutMs);
     }

@@ -286,6 +286,23 @@ class OpenIdSignInTest {
         assertThat(endpoint("old")).contains("\"warning\":null");
     }
 
+    @Test
+    void aUserWhoOnlyOwnsStoredWorkCanBeDeleted() throws Exception {
+        grant("owned", "Group:owners");
+        putEndpoint("owned", signIn(Map.of("login", "leaver", "groups", List.of("owners"))));
+
+        assertThat(
+                        secured.send(
+                                        "DELETE",
+                                        "/v3/clusters/local/users/leaver",
+                                        "",
+                                        "Authorization",
+                                        SecuredGateway.basic(SecuredGateway.ROOT))
+                                .statusCode())
+                .isEqualTo(204);
+        assertThat(endpoint("owned")).contains("User:leaver was deleted");
+    }
+
     @BeforeEach
     void reset() {
         setLevel(RulesLevels.GROUP_LISTS);

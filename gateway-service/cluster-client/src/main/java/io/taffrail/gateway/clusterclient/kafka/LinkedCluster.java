@@ -272,6 +272,11 @@ public final class LinkedCluster implements ClusterMetadata, AuthorizedClients, 
     }
 
     @Override
+    public CompletableFuture<Boolean> refresh() {
+        return partitions().refreshLeaders();
+    }
+
+    @Override
     public CompletableFuture<Boolean> await(Predicate<MetadataImage> wanted, long timeoutMs) {
         return started().await(wanted, timeoutMs);
     }
