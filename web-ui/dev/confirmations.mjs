@@ -566,6 +566,18 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
         ),
       change: (name) => move(name, [one, other]),
     },
+    "Dismiss report": {
+      create: async (name) => {
+        await api("POST", `${CLUSTER}/losses:dismiss`, { all: true });
+        await createTopic(name);
+        await api("POST", `/topics/${name}/records?timestamp=2020-01-01T00:00:00Z`, 1);
+        await until("the report", () => read(`${CLUSTER}/losses?topic=${name}`, ({ data }) => data.length > 0));
+      },
+      path: () => "/",
+      isCached: true,
+      open: () => press("Dismiss"),
+      state: (name) => read(`${CLUSTER}/losses?topic=${name}`, ({ data }) => data.length),
+    },
     "Drain broker": {
       create: () => drain("DELETE"),
       path: () => `/brokers/${other}`,

@@ -19,6 +19,7 @@ export type AppendedRecord = {
   partition: number;
   offset?: number | bigint;
   timestamp: string;
+  warnings?: Array<string>;
 };
 
 /** A change of a group member's partitions. */

@@ -258,6 +258,8 @@ export function answer(method, url, text, key = null) {
   const [, , , what, name, sub, id, leaf] = path;
   const route = `${method} ${what}${sub ? `/${sub}` : ""}`;
   switch (route) {
+    case "GET losses":
+      return ok({ data: [] });
     case "GET topics/configs":
       return ok({ data: settingsOf(name) });
     case "POST topics/configs:alter": {

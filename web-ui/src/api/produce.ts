@@ -4,6 +4,7 @@ export interface Produced {
   partition: number;
   offset: number;
   timestamp: string;
+  warnings?: string[];
 }
 
 /** A request, as it is both sent and displayed. */
@@ -24,7 +25,7 @@ export async function produce({ path, headers, body }: ProduceRequest): Promise<
     undefined,
     headers,
   );
-  return response.results?.[0] ?? response;
+  return { ...response, ...response.results?.[0] };
 }
 
 /** A header can contain only Latin-1, but a key can contain any bytes. */

@@ -33,6 +33,7 @@ export const BY_PROBLEM: Sections = [
   [/^partitions_offline/, "guides/recovery.html#offline-partition"],
   [/^(writes_refused|replicas_behind|disk_failed)/, "guides/recovery.html"],
   [/^disk_almost_full/, "guides/recovery.html#full-disk"],
+  [/^(unread_|late_write)/, "guides/unread-records.html"],
   [/^stray_logs/, "guides/recovery.html#stray-logs"],
   [/^(no_controller|controller_)/, "guides/recover-controllers.html"],
   [/^(object_|store_|tiering_)/, "guides/recover-tiered-storage.html"],

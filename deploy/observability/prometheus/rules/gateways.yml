@@ -26,6 +26,21 @@ groups:
           summary: "Events are lost or delayed: {{ $labels.type }}"
           description: "Run taffrail cluster health, which names the endpoint, webhook or topic, and the remedy."
 
+      - alert: TaffrailUnreadAtRisk
+        expr: sum by (cluster, namespace, release) (taffrail_unread_warnings) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Groups, queues or webhooks are about to lose records that they have not finished"
+          description: "The dashboard's Overview names them, with the time left and the command that keeps the records."
+
+      - alert: TaffrailUnreadLost
+        expr: max by (cluster, namespace, release, cause) (taffrail_unread_lost_records) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Up to {{ $value }} records were lost unread: {{ $labels.cause }}"
+          description: "`taffrail loss list` shows the offsets. The alert lasts until you run `taffrail loss dismiss`."
+
       - alert: TaffrailMirrorStopped
         expr: sum by (cluster, namespace, release) (max by (cluster, namespace, release, topic) (taffrail_mirror_stopped)) > 0
         for: 2m

@@ -507,6 +507,25 @@ tests:
         eval_time: 20m
         exp_samples: []
 
+  - name: every gateway reports the same losses, and its own warnings
+    interval: 1m
+    input_series:
+      - {series: 'taffrail_unread_lost_records{instance="a", cause="uncommitted"}', values: "90x3 0x3"}
+      - {series: 'taffrail_unread_lost_records{instance="b", cause="uncommitted"}', values: "90x3 0x3"}
+      - {series: 'taffrail_unread_warnings{instance="a"}', values: "1x3 0x3"}
+      - {series: 'taffrail_unread_warnings{instance="b"}', values: "0x7"}
+    promql_expr_test:
+      - expr: ALERTS
+        eval_time: 3m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TaffrailUnreadLost", alertstate="firing", severity="warning", cause="uncommitted"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailUnreadAtRisk", alertstate="firing", severity="warning"}'
+            value: 1
+      - expr: ALERTS
+        eval_time: 6m
+        exp_samples: []
+
   - name: missing gateways are still reported after their registrations have expired
     interval: 1m
     input_series:

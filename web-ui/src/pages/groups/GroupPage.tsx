@@ -19,6 +19,7 @@ import { MEASURED_GROUPS_MAX } from "./GroupsNotMeasured";
 import { GroupMembers, GroupPositions } from "./GroupTables";
 import styles from "./Groups.module.css";
 import { groupSignal, groupStateWords, isMirrored } from "./groupState";
+import { Losses } from "./Losses";
 import { ResetOffsets } from "./ResetOffsets";
 import { SkipRecord } from "./SkipRecord";
 import { trend } from "./trend";
@@ -56,7 +57,14 @@ function standingWords(group: GroupDetail): string {
 export function GroupPage() {
   const { group: name } = route.useParams();
   const group = useLive<GroupDetail>("group", { name });
-  return group.data === undefined ? <Pending of={group} rows={12} /> : <Group name={name} about={group.data} />;
+  if (group.data !== undefined) return <Group name={name} about={group.data} />;
+  // A report outlives a group whose offsets have expired.
+  return (
+    <div className={styles.stack}>
+      <Losses group={name} />
+      <Pending of={group} rows={12} />
+    </div>
+  );
 }
 
 /** Unmounts, with its dialogs, when the group is deleted. */
@@ -107,6 +115,7 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
         ) : (
           <ProblemList problems={[about.standing]} isLinked={false} />
         )}
+        <Losses group={name} />
         {stuck !== undefined && (
           <p>
             {stuck.committed != null && (

@@ -19,6 +19,7 @@ import { ago, dateTime, seconds } from "../../format/times";
 import { useIsLost, useLive } from "../../live/useLive";
 import { EventList } from "../events/EventList";
 import { GroupsNotMeasured, MEASURED_GROUPS_MAX } from "../groups/GroupsNotMeasured";
+import { Losses } from "../groups/Losses";
 import { NodeStrip } from "./NodeStrip";
 import styles from "./Overview.module.css";
 import { ProblemList } from "./ProblemList";
@@ -88,6 +89,7 @@ export function Overview() {
       </section>
 
       {problems.length > 0 && <ProblemList problems={problems} />}
+      {problems.some(({ type }) => type === "unread_lost" || type === "late_write") && <Losses />}
 
       {isEmpty && (
         <Panel>

@@ -411,6 +411,7 @@ paths:
                 required: [results]
                 properties:
                   results: {type: array, items: {$ref: '#/components/schemas/CommittedRecord'}}
+                  warnings: {type: array, items: {type: string}}
         '504': {description: The outcome is unknown.}
 components:
   # Added to each operation that has the name in routes.txt and does not describe it itself.
@@ -651,6 +652,7 @@ components:
         partition: {type: integer, format: int32}
         offset: {type: integer, format: int64}
         timestamp: {type: string, format: date-time}
+        warnings: {type: array, items: {type: string}}
     ScheduledRecord:
       type: object
       description: A record that is delivered later.
@@ -732,6 +734,7 @@ components:
           properties:
             ok: {type: integer, format: int64}
             failed: {type: integer, format: int64}
+            warnings: {type: array, items: {type: string}}
     OmittedResults:
       type: object
       description: Stands for consecutive lines of an upload whose results were not kept.

@@ -9,6 +9,8 @@ import io.taffrail.broker.api.WireReplicaReports;
 import io.taffrail.broker.api.WireSchemaLog;
 import io.taffrail.broker.compactor.CompactionRunner;
 import io.taffrail.broker.compactor.CompactorSettings;
+import io.taffrail.broker.expiry.ExpiryLedger;
+import io.taffrail.broker.expiry.LedgerFile;
 import io.taffrail.broker.hold.TopicHolds;
 import io.taffrail.broker.link.FetchersByLoop;
 import io.taffrail.broker.logdirs.HungDisks;
@@ -98,6 +100,7 @@ public final class BrokerNode implements AutoCloseable {
     private final LastContacts contacts;
     private final ReplicationThrottle throttle;
     private final Traffic traffic = new Traffic();
+    private final ExpiryLedger expired;
     private final IsrChanges isrChanges;
     private final CoalescedWork<Boolean> metadataRefreshes = new CoalescedWork<>();
     private final NodeSecurity security;
@@ -136,6 +139,7 @@ public final class BrokerNode implements AutoCloseable {
         this.environment = environment;
         this.clock = environment.clock();
         this.incarnationId = environment.newId();
+        this.expired = new ExpiryLedger(incarnationId, () -> image().reportsLosses());
         this.observer = observer;
         this.disk = disk;
         this.access = new NodeAccess(config.properties());
@@ -207,6 +211,8 @@ public final class BrokerNode implements AutoCloseable {
                             disk,
                             failed -> Recovery.onOffline(failed, partitions));
             store = opened;
+            new LedgerFile(expired, environment.disk(), opened::onlineDirectories)
+                    .start(loops.checkpoints());
             var peers =
                     new WirePeers(
                             client,
@@ -271,6 +277,7 @@ public final class BrokerNode implements AutoCloseable {
                             tiers,
                             holds,
                             opened,
+                            expired,
                             throttle,
                             link,
                             new IsolationCheck(client, link, nodeId()),
@@ -387,6 +394,7 @@ public final class BrokerNode implements AutoCloseable {
                 () -> metadataRefreshes.join(link::refresh),
                 () -> settings.replicaLagMaxMs(),
                 traffic,
+                expired,
                 disk,
                 new SchemaChecks(
                         new RegistryReader(

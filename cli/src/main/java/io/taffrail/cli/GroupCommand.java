@@ -8,6 +8,7 @@ import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.gateway.LossCommand;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.OffsetToken;
@@ -21,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -38,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code taffrail group list|describe|reset|delete}. */
 @Command(
@@ -96,6 +99,12 @@ final class GroupCommand {
             @Parameters(paramLabel = "GROUP", description = "The group id.") String name)
             throws ExecutionException, InterruptedException {
         try (Admin admin = cluster.admin()) {
+            Optional<List<JsonNode>> losses = LossCommand.ofGroup(cluster, name);
+            // First, because a group whose offsets have expired no longer exists.
+            if (!output.isJson()) {
+                losses.orElse(List.of())
+                        .forEach(loss -> output.print(Map.of(), LossCommand.sentence(loss)));
+            }
             ConsumerGroupDescription group = group(admin, name);
             Map<TopicPartition, MemberDescription> readers = readers(group);
             Map<TopicPartition, GroupLag.Lag> lags =
@@ -106,7 +115,10 @@ final class GroupCommand {
                             readers.keySet(),
                             nowMs());
             if (output.isJson()) {
-                Output.json(json(group, readers, lags));
+                Map<String, Object> json = json(group, readers, lags);
+                losses.ifPresent(known ->
+                        json.put("losses", known.stream().map(LossCommand::json).toList()));
+                Output.json(json);
             } else {
                 print(group, readers, lags);
             }

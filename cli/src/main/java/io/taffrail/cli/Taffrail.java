@@ -18,6 +18,7 @@ import io.taffrail.cli.connector.ConnectorCommand;
 import io.taffrail.cli.doctor.DoctorCommand;
 import io.taffrail.cli.gateway.BrokerCommand;
 import io.taffrail.cli.gateway.InboundCommand;
+import io.taffrail.cli.gateway.LossCommand;
 import io.taffrail.cli.gateway.QueueAdminCommand;
 import io.taffrail.cli.gateway.QuorumCommand;
 import io.taffrail.cli.gateway.ScheduleCommand;
@@ -70,6 +71,7 @@ public final class Taffrail {
                     ConsumeCommand.class,
                     SqlCommand.class,
                     GroupCommand.class,
+                    LossCommand.class,
                     ProfileCommand.class,
                     ClusterCommand.class,
                     BrokerCommand.class,

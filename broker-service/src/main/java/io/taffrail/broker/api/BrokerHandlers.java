@@ -1,5 +1,6 @@
 package io.taffrail.broker.api;
 
+import io.taffrail.broker.expiry.ExpiryLedger;
 import io.taffrail.broker.hold.TopicHolds;
 import io.taffrail.broker.logdirs.LogDirStore;
 import io.taffrail.broker.partition.LastContacts;
@@ -61,6 +62,7 @@ public final class BrokerHandlers {
             Tiering tiering,
             TopicHolds holds,
             LogDirStore store,
+            ExpiryLedger expired,
             ReplicationThrottle throttle,
             ControllerLink link,
             IsolationCheck isolation,
@@ -97,6 +99,7 @@ public final class BrokerHandlers {
         handlers.add(new StrayLogsHandler(store, partitions));
         handlers.add(new DescribeProducersHandler(partitions));
         handlers.add(new BrokerCountersHandler(partitions, store::directories, clock));
+        handlers.add(new ExpiredOffsetsHandler(expired));
         handlers.add(new DiskActivitiesHandler(store, clock));
         handlers.add(new BrokerStatsHandler(partitions, requests));
         handlers.add(new BrokerCompactionHandler(partitions, Partition::compaction, compactor));

@@ -274,6 +274,12 @@ final class PartitionRead {
                 data.setAbortedTransactions(aborted(found.aborted));
             }
             availableBytes = found.result instanceof LogSlice slice ? slice.availableBytes() : 0;
+            // A gateway that measures a group's lag requests one byte.
+            if (found.result instanceof OutOfRange
+                    && !reader.isReplica()
+                    && requested.partitionMaxBytes() > 1) {
+                partition.expiry().onMissed(from);
+            }
             return with(data, found.result, found.marker);
         } catch (ColdReadException e) {
             isCold = true;

@@ -177,6 +177,8 @@ public final class ExpiredRecords {
                 || startOffset <= now.startOffset()) {
             return;
         }
+        // Groups that the topic does not name can lose these records.
+        partition.expiry().onExpiring(now, startOffset);
         if (partition.activeTier() instanceof PartitionTier tier) {
             var _ = tier.commitStart(startOffset);
         } else {

@@ -30,6 +30,7 @@ final class LeaderAppends {
     private final Loop loop;
     private final Clock clock;
     private final TopicTraffic traffic;
+    private final PartitionExpiry expiry;
     private final DiskObserver disk;
     private final LeaderContext leader;
     private final PendingAcks pendingAcksAll = new PendingAcks();
@@ -71,12 +72,14 @@ final class LeaderAppends {
             PartitionId id,
             PartitionPorts ports,
             TopicTraffic traffic,
+            PartitionExpiry expiry,
             Loop loop,
             LeaderContext leader) {
         this.id = id;
         this.loop = loop;
         this.clock = ports.clock();
         this.traffic = traffic;
+        this.expiry = expiry;
         this.disk = ports.disk();
         this.leader = leader;
         this.timeouts = new AckTimeouts(id, loop, clock, pendingAcksAll);
@@ -227,17 +230,20 @@ final class LeaderAppends {
         List<AppendRequest> requests = new ArrayList<>(admitted.size());
         // Read these first, because the write consumes the buffers.
         int[] sizes = new int[admitted.size()];
+        long[] timestamps = new long[admitted.size()];
         long[] endedProducers = new long[admitted.size()];
         for (int i = 0; i < sizes.length; i++) {
             requests.add(admitted.get(i).request());
             sizes[i] = admitted.get(i).sizeInBytes();
+            timestamps[i] = PartitionExpiry.timestampOf(requests.get(i));
             if (requests.get(i).origin().isMarker()) {
                 var marker = requests.get(i).batches();
                 endedProducers[i] = new BatchHeader().wrap(marker, marker.position()).producerId();
             }
         }
         long beganNs = clock.nanoTime();
-        AppendResult[] results = log.appendAll(requests, state.leaderEpoch(), clock.nowMs());
+        long nowMs = clock.nowMs();
+        AppendResult[] results = log.appendAll(requests, state.leaderEpoch(), nowMs);
         disk.onAppended(clock.nanoTime() - beganNs);
         recordTraffic(batch.size(), admitted, sizes, results);
         for (int i = 0; i < results.length; i++) {
@@ -262,6 +268,7 @@ final class LeaderAppends {
             append.release().run();
             switch (results[i]) {
                 case Appended appended -> {
+                    expiry.onAppended(log.config(), timestamps[i], appended, nowMs);
                     switch (append.acks()) {
                         case ALL -> {
                             pendingAcksAll.add(append, appended);

@@ -42,7 +42,8 @@ final class Leadership implements LeaderAppends.LeaderContext {
         this.flush = flush;
         this.isQueueState = id.topic().equals(QueueStateTopic.NAME);
         this.staleLeaderCheck = new StaleLeaderCheck(id, ports, loop);
-        this.appends = new LeaderAppends(id, ports, partition.traffic(), loop, this);
+        this.appends =
+                new LeaderAppends(id, ports, partition.traffic(), partition.expiry(), loop, this);
         this.deletions = new PendingDeletions(id, loop, partition::view);
         this.isr = new IsrNegotiation(id, ports, loop, this::onAdvanced);
     }

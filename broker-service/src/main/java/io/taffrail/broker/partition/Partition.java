@@ -42,6 +42,7 @@ public final class Partition {
     private final LogOpening opening;
     private final PublishedView published = new PublishedView();
     private final TopicTraffic traffic;
+    private final PartitionExpiry expiry;
     private final Leadership leadership;
     private final FollowerAppends followerAppends;
 
@@ -78,6 +79,7 @@ public final class Partition {
         this.config = config;
         this.minInSyncReplicas = minInSyncReplicas;
         this.traffic = ports.traffic().of(id.topic());
+        this.expiry = new PartitionExpiry(id, ports);
         this.flush = new LogFlush(ports.store(), loop, this::onSynced);
         this.check = new ReplicaCheck(this);
         this.followerAppends = new FollowerAppends(id, ports.clock(), flush, traffic, check);
@@ -105,6 +107,10 @@ public final class Partition {
     /** The traffic of all local partitions of this topic. Thread-safe. */
     public TopicTraffic traffic() {
         return traffic;
+    }
+
+    public PartitionExpiry expiry() {
+        return expiry;
     }
 
     /** This follower's lag; null on the leader or if unknown. Thread-safe. */
@@ -422,13 +428,16 @@ public final class Partition {
                         ? leader.state().highWatermark()
                         : followerAppends.highWatermark());
         PartitionTier known = tier;
-        return published.publish(
-                opened.view(),
-                known == null ? null : known.remote(),
-                role,
-                followerAppends.highWatermark(),
-                leadership.isIsolated(),
-                config.isRestoring());
+        PartitionView view =
+                published.publish(
+                        opened.view(),
+                        known == null ? null : known.remote(),
+                        role,
+                        followerAppends.highWatermark(),
+                        leadership.isIsolated(),
+                        config.isRestoring());
+        expiry.onPublished(view);
+        return view;
     }
 
     /** The log's compaction status; null if it is not open or not compacted. Thread-safe. */
@@ -619,6 +628,9 @@ public final class Partition {
                                     view.highWatermark(),
                                     Math.max(view.tier().endOffset(), view.log().logStartOffset()));
             opened.maintain(endOffset, producerExpirationMs, ports.clock().nowMs());
+            if (config.tier() == null) {
+                expiry.onExpiring(view, opened.view().logStartOffset());
+            }
         } catch (IOException e) {
             LOG.error("log maintenance of {} failed", id, e);
         }

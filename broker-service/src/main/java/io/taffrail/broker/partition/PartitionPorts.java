@@ -1,5 +1,6 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.expiry.ExpiryLedger;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.tier.Tiering;
 import io.taffrail.kernel.runtime.Clock;
@@ -37,6 +38,7 @@ public record PartitionPorts(
         Supplier<CompletableFuture<Boolean>> refreshMetadata,
         LongSupplier replicaLagMaxMs,
         Traffic traffic,
+        ExpiryLedger expired,
         DiskObserver disk,
         TopicSchemas schemas,
         Tiering tiering) {

@@ -339,6 +339,7 @@ final class TierWork {
                     Retention.segmentsToDelete(
                             segments, startOffset, view.highWatermark(), limits, nowMs);
             long offset = count == 0 ? 0 : segments.get(count - 1).endOffset();
+            partition.expiry().onExpiring(view, offset);
             return offset <= startOffset
                     ? FINISHED
                     : tier.commitStart(offset).thenApply(_ -> false);
@@ -349,6 +350,12 @@ final class TierWork {
                         limits,
                         log.view().bytesFrom(before.endOffset()),
                         nowMs,
+                        loop)
+                .thenApplyAsync(
+                        after -> {
+                            partition.expiry().onExpiring(view, after.startOffset());
+                            return after;
+                        },
                         loop)
                 // Once the tier is empty, local segments may have expired too.
                 .thenCompose(after ->

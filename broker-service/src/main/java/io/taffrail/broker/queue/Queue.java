@@ -158,7 +158,16 @@ final class Queue {
             state.configure(settings);
         }
         state.expire(ports.stopwatchMs());
+        long unfinishedOffset = state.startOffset();
+        long lostBefore = state.totals().lostOffsets();
         state.onLogStart(view.startOffset());
+        partition
+                .expiry()
+                .onDropped(
+                        key.group(),
+                        unfinishedOffset,
+                        view.startOffset(),
+                        state.totals().lostOffsets() - lostBefore);
         return !isDeleted;
     }
 

@@ -1,5 +1,6 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.expiry.ExpiryLedger;
 import io.taffrail.broker.replication.DeposedLeaderRule;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.tier.TierLimits;
@@ -78,6 +79,7 @@ final class QuietPorts {
                 NO_NEWS,
                 quiet.replicaLagMaxMs(),
                 quiet.traffic(),
+                quiet.expired(),
                 quiet.disk(),
                 quiet.schemas(),
                 quiet.tiering());
@@ -99,6 +101,7 @@ final class QuietPorts {
                 ports.refreshMetadata(),
                 ports.replicaLagMaxMs(),
                 ports.traffic(),
+                ports.expired(),
                 ports.disk(),
                 ports.schemas(),
                 ports.tiering());
@@ -150,6 +153,7 @@ final class QuietPorts {
                 news,
                 () -> 10_000,
                 new Traffic(),
+                new ExpiryLedger(new UUID(0, 1), () -> true),
                 DiskObserver.NONE,
                 schemas,
                 withoutStore(localId, clock, news));

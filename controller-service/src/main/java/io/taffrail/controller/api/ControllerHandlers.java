@@ -40,6 +40,7 @@ public final class ControllerHandlers {
                 new BrokerRegistrationHandler(proposer, watch),
                 new ReportReplicasHandler(proposer),
                 new ChangeTiersHandler(proposer),
+                new ChangeLossesHandler(proposer),
                 new BrokerHeartbeatHandler(proposer, watch),
                 new AlterPartitionHandler(proposer),
                 new AllocateProducerIdsHandler(proposer),

@@ -5,6 +5,7 @@ import io.taffrail.controller.command.ControllerCommand.AllocateProducerIds;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.AlterPartitions;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
+import io.taffrail.controller.command.ControllerCommand.ChangeLosses;
 import io.taffrail.controller.command.ControllerCommand.ChangeTiers;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
@@ -27,6 +28,7 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
+import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TierChange;
@@ -153,6 +155,11 @@ public final class CommandCodec {
                         c.partitions() == null ? List.of() : c.partitions(),
                         partition -> write(out, partition));
             }
+            case ChangeLosses c -> {
+                out.u8(30);
+                out.list(c.added(), loss -> loss.write(out));
+                out.list(c.dismissed(), key -> key.write(out));
+            }
             case ChangeTiers c -> {
                 out.u8(27);
                 out.number(c.nodeId());
@@ -197,6 +204,9 @@ public final class CommandCodec {
             case 15 -> new ReassignPartitions(in.bool(), in.list(() -> readReassignment(in)));
             case 17 -> new CreateCluster((short) in.integer());
             case 27 -> new ChangeTiers(in.integer(), in.list(() -> TierChange.read(in)));
+            case 30 ->
+                    new ChangeLosses(
+                            in.list(() -> Loss.read(in)), in.list(() -> Loss.Key.read(in)));
             case 23 ->
                     new ReportReplicas(
                             in.integer(), in.number(), in.list(() -> ReplicaReport.read(in)));

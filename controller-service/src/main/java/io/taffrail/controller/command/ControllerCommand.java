@@ -8,6 +8,7 @@ import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -176,6 +177,14 @@ public sealed interface ControllerCommand {
     record ChangeTiers(int nodeId, List<TierChange> changes) implements ControllerCommand {
         public ChangeTiers {
             changes = List.copyOf(changes);
+        }
+    }
+
+    /** Adds losses to their reports, and dismisses other reports. */
+    record ChangeLosses(List<Loss> added, List<Loss.Key> dismissed) implements ControllerCommand {
+        public ChangeLosses {
+            added = List.copyOf(added);
+            dismissed = List.copyOf(dismissed);
         }
     }
 

@@ -87,6 +87,7 @@ final class CoordinatorRules {
                     MetadataEvent.AccessEvent _,
                     MetadataEvent.RecoveryEvent _,
                     MetadataEvent.TierChanged _,
+                    MetadataEvent.LossChanged _,
                     MetadataEvent.ProducerIdsAllocated _ ->
                     false;
         };

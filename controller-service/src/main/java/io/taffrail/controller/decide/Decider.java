@@ -12,6 +12,7 @@ import io.taffrail.controller.command.ControllerCommand.AlterPartitions;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
 import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
+import io.taffrail.controller.command.ControllerCommand.ChangeLosses;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
 import io.taffrail.controller.command.ControllerCommand.ChangeTiers;
@@ -89,6 +90,7 @@ public final class Decider {
             case AlterPartitions c -> IsrRules.alter(image, c);
             case ReportReplicas c -> ReplicaReportRules.apply(image, c);
             case ChangeTiers c -> TierRules.change(image, c);
+            case ChangeLosses c -> LossRules.change(image, c);
             case AllocateProducerIds c -> allocateProducerIds(image, c, stamp.nowMs());
             case ElectLeaders c -> RequestedElections.elect(image, c);
             case ReassignPartitions c -> ReassignmentRules.reassign(image, c);

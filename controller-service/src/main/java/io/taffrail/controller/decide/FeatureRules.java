@@ -7,6 +7,7 @@ import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AccessCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
+import io.taffrail.controller.command.ControllerCommand.ChangeLosses;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
@@ -152,6 +153,7 @@ public final class FeatureRules {
         var events =
                 new ArrayList<MetadataEvent>(BackupRules.downgradeEvents(image, command.level()));
         events.addAll(TierRules.downgradeEvents(image, command.level()));
+        events.addAll(LossRules.downgradeEvents(image, command.level()));
         events.addAll(MirrorRules.downgradeEvents(image, command.level()));
         if (command.level() < RulesLevels.GROUP_LISTS) {
             events.addAll(GroupListRules.expire(image.access(), Long.MAX_VALUE));
@@ -229,6 +231,9 @@ public final class FeatureRules {
         }
         if (TierSettingsRules.needsLevel(command)) {
             return RulesLevels.TIERED_STORAGE;
+        }
+        if (command instanceof ChangeLosses) {
+            return RulesLevels.UNREAD_RECORDS;
         }
         if (command instanceof ReportReplicas) {
             return RulesLevels.REPLICA_REPORTS;

@@ -7,6 +7,7 @@ import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.DeletionProtection;
+import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
@@ -35,6 +36,7 @@ final class NewerSettingsRules {
                     Map.entry("remote.copy.lag.bytes", RulesLevels.KAFKA_4_4_SETTINGS),
                     Map.entry("log.remote.copy.lag.ms", RulesLevels.KAFKA_4_4_SETTINGS),
                     Map.entry("log.remote.copy.lag.bytes", RulesLevels.KAFKA_4_4_SETTINGS),
+                    Map.entry(GroupConfigs.UNREAD_ALERTS, RulesLevels.UNREAD_RECORDS),
                     Map.entry(DeletionProtection.ENABLE, RulesLevels.DELETION_PROTECTION),
                     Map.entry(ScheduleConfigs.MAX_RECORDS, RulesLevels.SCHEDULES),
                     Map.entry(TierConfigs.NEVER_COMPACTED, RulesLevels.TIER_RULES),

@@ -4,12 +4,14 @@ import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.LogReport;
+import io.taffrail.kernel.metadata.LossReport;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ClusterCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.LossChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeShutdownBegun;
@@ -176,11 +178,31 @@ final class MetadataHistory {
                         null,
                         facts);
             }
+            case LossChanged e -> loss(e, image);
             // Uploads are too frequent for the history.
             case MetadataEvent.TierChanged _ -> null;
             case RecoveryRestored _, UncleanEpochRestored _ ->
                     throw new IllegalArgumentException("only snapshots have " + event);
         };
+    }
+
+    /** A loss that continues in the same partitions would add an event at every retention check. */
+    private static @Nullable Description loss(LossChanged event, MetadataImage image) {
+        LossReport before = image.losses().getOrDefault(event.key(), LossReport.NONE);
+        LossReport after = event.report();
+        if (after.lost().size() == before.lost().size()) {
+            return null;
+        }
+        LossReport shown = after.isOpen() ? after : before;
+        var facts = new LinkedHashMap<String, Object>();
+        facts.put("cause", event.key().kind().label());
+        facts.put("group", truncated(event.key().group(), NAME_MAX));
+        facts.put("records", shown.count());
+        facts.put("offsets", shown.offsetsText());
+        String topic = Objects.requireNonNull(image.topic(event.key().topicId())).name();
+        return after.isOpen()
+                ? topic("LOSS_REPORTED", topic, null, facts)
+                : topic("LOSS_DISMISSED", topic, facts, null);
     }
 
     private static Description partition(PartitionChanged event, MetadataImage image) {

@@ -209,7 +209,9 @@ public final class ProjectionWriter {
                 case NodeUnregistered e -> nodes.add(e.nodeId());
                 case ProducerIdsAllocated _ -> {}
                 case FeatureLevelChanged _ -> {}
-                case MetadataEvent.RecoveryEvent _, MetadataEvent.TierChanged _ -> {}
+                case MetadataEvent.RecoveryEvent _,
+                        MetadataEvent.TierChanged _,
+                        MetadataEvent.LossChanged _ -> {}
                 // The database omits users, because its readers need not know them.
                 case MetadataEvent.AccessEvent _ -> {}
             }

@@ -58,6 +58,7 @@ import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.LogReport;
+import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.metadata.TierChange;
@@ -126,6 +127,13 @@ class CommandCodecTest {
                                             4,
                                             List.of(new IsrMember(1, -1), new IsrMember(2, 9))))),
                     new AllocateProducerIds(1, 2),
+                    new ControllerCommand.ChangeLosses(
+                            List.of(
+                                    new Loss(
+                                            new Loss.Key(new UUID(5, 6), "g", Loss.Kind.UNFINISHED),
+                                            7,
+                                            new Loss.Range(3, 4, 9, 2))),
+                            List.of(new Loss.Key(new UUID(5, 6), "g", Loss.Kind.UNFINISHED))),
                     new ControllerCommand.ChangeTiers(
                             1,
                             List.of(

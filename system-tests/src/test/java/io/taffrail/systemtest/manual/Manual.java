@@ -31,7 +31,8 @@ public enum Manual {
             "guides/rest-proxy.md",
             "reference/admin-api.md",
             "reference/dashboard-api.md",
-            "tutorial.md"),
+            "tutorial.md",
+            "guides/unread-records.md"),
     COMMANDS(
             "guides/topics.md",
             "guides/command-line.md",

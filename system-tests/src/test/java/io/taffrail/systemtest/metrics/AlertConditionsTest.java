@@ -364,6 +364,32 @@ class AlertConditionsTest {
 
     @Test
     @Order(6)
+    void recordsNearAndBeyondTheRetention() throws Exception {
+        create("expiring", 1, Map.of());
+        try (var producer = producer(Map.of())) {
+            for (int days : List.of(6, 8)) {
+                producer.send(
+                                new ProducerRecord<>(
+                                        "expiring",
+                                        0,
+                                        System.currentTimeMillis() - days * 86_400_000L,
+                                        "key",
+                                        "old"))
+                        .get();
+            }
+        }
+        cluster.admin()
+                .alterConsumerGroupOffsets(
+                        "weekly",
+                        Map.of(new TopicPartition("expiring", 0), new OffsetAndMetadata(0)))
+                .all()
+                .get();
+        awaitActive("UnreadAtRisk", "UnreadLost");
+        cluster.admin().deleteTopics(List.of("expiring")).all().get();
+    }
+
+    @Test
+    @Order(6)
     void aScheduleThatIsPausedFullAndThenFails() throws Exception {
         var topic = List.of(new ConfigResource(ConfigResource.Type.TOPIC, "later"));
         var schedule = List.of(new ConfigResource(ConfigResource.Type.TOPIC, "__scheduled.later"));

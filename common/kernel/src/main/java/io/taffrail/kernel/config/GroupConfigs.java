@@ -18,6 +18,7 @@ public final class GroupConfigs {
 
     public static final String SESSION_TIMEOUT_MS = "consumer.session.timeout.ms";
     public static final String HEARTBEAT_INTERVAL_MS = "consumer.heartbeat.interval.ms";
+    public static final String UNREAD_ALERTS = "unread.alerts.enable";
 
     /**
      * The names of a group setting and of the broker settings for its default, minimum and maximum.
@@ -53,6 +54,12 @@ public final class GroupConfigs {
 
     private static final ConfigCatalogue CATALOGUE =
             ShareConfigs.ofGroups()
+                    .with(
+                            UNREAD_ALERTS,
+                            ConfigType.BOOLEAN,
+                            true,
+                            ConfigConstraint.any(),
+                            "Whether to warn before this group, queue or webhook loses records that it has not finished, and to report such a loss.")
                     .with(
                             SESSION_TIMEOUT_MS,
                             INT,

@@ -5,6 +5,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.ClusterCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.LossChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeShutdownBegun;
@@ -118,6 +119,11 @@ public final class EventCodec {
                 out.number(e.partition());
                 out.number(e.leaderEpoch());
             }
+            case LossChanged e -> {
+                out.u8(45);
+                e.key().write(out);
+                e.report().write(out);
+            }
             case TierChanged e -> {
                 out.u8(41);
                 out.uuid(e.topicId());
@@ -176,6 +182,7 @@ public final class EventCodec {
                             EntryTimes.of(in.number(), in.list(in::number)));
             case 40 -> new UncleanEpochRestored(in.uuid(), in.integer(), in.integer());
             case 41 -> new TierChanged(in.uuid(), in.integer(), TierImage.read(in));
+            case 45 -> new LossChanged(Loss.Key.read(in), LossReport.read(in));
             default -> throw unknown("event", tag);
         };
     }

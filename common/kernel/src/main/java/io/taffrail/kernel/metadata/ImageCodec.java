@@ -2,6 +2,7 @@ package io.taffrail.kernel.metadata;
 
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.LossChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
 import io.taffrail.kernel.metadata.MetadataEvent.TierChanged;
@@ -82,6 +83,7 @@ public final class ImageCodec {
         image.tiers()
                 .forEach((key, tier) ->
                         events.add(new TierChanged(key.topicId(), key.partition(), tier)));
+        image.losses().forEach((key, report) -> events.add(new LossChanged(key, report)));
         for (ConfigResource resource : image.configuredResources()) {
             image.configs(resource)
                     .forEach((key, value) -> events.add(new ConfigChanged(resource, key, value)));

@@ -56,6 +56,13 @@ public sealed interface MetadataEvent {
     record TierChanged(UUID topicId, int partition, TierImage tier) implements TopicEvent {}
 
     /**
+     * Records were lost, or their report was dismissed.
+     *
+     * @param report {@link LossReport#NONE} removes the entry
+     */
+    record LossChanged(Loss.Key key, LossReport report) implements TopicEvent {}
+
+    /**
      * One setting of one resource.
      *
      * @param value the new value, or null when the override was removed

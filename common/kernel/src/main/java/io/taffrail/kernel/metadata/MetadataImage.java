@@ -170,6 +170,16 @@ public final class MetadataImage {
         MapDifference.forEach(topics.tiers(), other.topics.tiers(), action);
     }
 
+    /** The reports of lost records, including dismissed ones, in a fixed order. */
+    public Map<Loss.Key, LossReport> losses() {
+        return topics.losses();
+    }
+
+    /** Whether the cluster is at level {@link RulesLevels#UNREAD_RECORDS} or above. */
+    public boolean reportsLosses() {
+        return featureLevel(RulesLevels.FEATURE) >= RulesLevels.UNREAD_RECORDS;
+    }
+
     public @Nullable NodeImage node(int id) {
         return nodes.node(id);
     }

@@ -1,6 +1,7 @@
 package io.taffrail.kernel.metadata;
 
 import io.taffrail.kernel.fault.Invariant;
+import io.taffrail.kernel.metadata.MetadataEvent.LossChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionsAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.TierChanged;
@@ -9,6 +10,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicEvent;
 import io.taffrail.kernel.metadata.RecoveryImage.Key;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -26,6 +28,7 @@ final class TopicsImage {
                     HashTreePMap.empty(),
                     HashTreePMap.empty(),
                     0,
+                    TreePMap.empty(),
                     TreePMap.empty());
 
     private final TreePMap<String, TopicImage> topics;
@@ -34,18 +37,21 @@ final class TopicsImage {
     private final PMap<String, String> namesByCollisionKey;
     private final long partitionCount;
     private final TreePMap<Key, TierImage> tiers;
+    private final TreePMap<Loss.Key, LossReport> losses;
 
     private TopicsImage(
             TreePMap<String, TopicImage> topics,
             PMap<UUID, String> namesById,
             PMap<String, String> namesByCollisionKey,
             long partitionCount,
-            TreePMap<Key, TierImage> tiers) {
+            TreePMap<Key, TierImage> tiers,
+            TreePMap<Loss.Key, LossReport> losses) {
         this.topics = topics;
         this.namesById = namesById;
         this.namesByCollisionKey = namesByCollisionKey;
         this.partitionCount = partitionCount;
         this.tiers = tiers;
+        this.losses = losses;
     }
 
     @Nullable TopicImage topic(String name) {
@@ -63,6 +69,10 @@ final class TopicsImage {
 
     TreePMap<Key, TierImage> tiers() {
         return tiers;
+    }
+
+    Map<Loss.Key, LossReport> losses() {
+        return losses;
     }
 
     long partitionCount() {
@@ -94,6 +104,7 @@ final class TopicsImage {
             case PartitionChanged changed ->
                     replace(existing(changed.topicId()).with(changed.partition()));
             case TierChanged changed -> with(changed);
+            case LossChanged changed -> with(changed);
         };
     }
 
@@ -109,7 +120,8 @@ final class TopicsImage {
                 namesById.plus(topic.id(), topic.name()),
                 namesByCollisionKey.plus(TopicNames.collisionKey(topic.name()), topic.name()),
                 partitionCount + topic.partitions().size(),
-                tiers);
+                tiers,
+                losses);
     }
 
     private TopicsImage replace(TopicImage topic) {
@@ -119,7 +131,8 @@ final class TopicsImage {
                 namesById,
                 namesByCollisionKey,
                 partitionCount + added,
-                tiers);
+                tiers,
+                losses);
     }
 
     private TopicsImage minus(TopicImage topic) {
@@ -130,7 +143,11 @@ final class TopicsImage {
                 partitionCount - topic.partitions().size(),
                 tiers.minusAll(
                         tiers.subMap(new Key(topic.id(), 0), new Key(topic.id(), Integer.MAX_VALUE))
-                                .keySet()));
+                                .keySet()),
+                losses.minusAll(
+                        losses.keySet().stream()
+                                .filter(key -> key.topicId().equals(topic.id()))
+                                .toList()));
     }
 
     private TopicsImage with(TierChanged event) {
@@ -142,6 +159,19 @@ final class TopicsImage {
                 partitionCount,
                 event.tier().equals(TierImage.NONE)
                         ? tiers.minus(key)
-                        : tiers.plus(key, event.tier()));
+                        : tiers.plus(key, event.tier()),
+                losses);
+    }
+
+    private TopicsImage with(LossChanged event) {
+        return new TopicsImage(
+                topics,
+                namesById,
+                namesByCollisionKey,
+                partitionCount,
+                tiers,
+                event.report().equals(LossReport.NONE)
+                        ? losses.minus(event.key())
+                        : losses.plus(event.key(), event.report()));
     }
 }

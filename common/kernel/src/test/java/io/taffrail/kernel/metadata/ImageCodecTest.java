@@ -318,6 +318,9 @@ class ImageCodecTest {
                         new LogReport(
                                 LogReport.Condition.DAMAGED, 5, 10, 90, LogReport.UNKNOWN_END)),
                 new MetadataEvent.UncleanEpochRestored(new UUID(5, 6), 3, 17),
+                new MetadataEvent.LossChanged(
+                        new Loss.Key(new UUID(5, 6), "g", Loss.Kind.UNFINISHED),
+                        new LossReport(1, 2, List.of(new Loss.Range(3, 4, 9, 2)), true)),
                 new MetadataEvent.TierChanged(
                         new UUID(5, 6),
                         3,

@@ -76,6 +76,12 @@ public final class ApiCatalog {
     /** Commits uploads to object storage, and the start offsets of tiered partitions. */
     public static final short CHANGE_TIERS = 20_016;
 
+    /** What a broker's retention has deleted. */
+    public static final short EXPIRED_OFFSETS = 20_030;
+
+    /** Reports lost records, or dismisses their reports. */
+    public static final short CHANGE_LOSSES = 20_031;
+
     /** A broker's problems with object storage. */
     public static final short BROKER_TIERING = 20_017;
 
@@ -190,6 +196,18 @@ public final class ApiCatalog {
                 ReportReplicasRequest.class,
                 ReportReplicasResponse.class);
         add(apis, CHANGE_TIERS, "ChangeTiers", ChangeTiersRequest.class, ChangeTiersResponse.class);
+        add(
+                apis,
+                EXPIRED_OFFSETS,
+                "ExpiredOffsets",
+                ExpiredOffsetsRequest.class,
+                ExpiredOffsetsResponse.class);
+        add(
+                apis,
+                CHANGE_LOSSES,
+                "ChangeLosses",
+                ChangeLossesRequest.class,
+                ChangeApiKeyResponse.class);
         add(
                 apis,
                 BROKER_TIERING,

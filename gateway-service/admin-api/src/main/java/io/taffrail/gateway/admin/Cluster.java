@@ -82,6 +82,11 @@ public final class Cluster {
         return ports.operations(caller().now());
     }
 
+    /** For requests that only nodes may send, once the route has authorized the caller. */
+    ClusterOperations authorizedOperations() {
+        return ports.operations(Access.unrestricted(caller().now().caller()));
+    }
+
     GroupAdmin groupDirectory() {
         return ports.groupDirectory(caller().now());
     }

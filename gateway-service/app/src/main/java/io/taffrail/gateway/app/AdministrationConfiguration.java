@@ -18,6 +18,7 @@ import io.taffrail.gateway.admin.GroupLagsController;
 import io.taffrail.gateway.admin.GroupOffsetsController;
 import io.taffrail.gateway.admin.GroupResets;
 import io.taffrail.gateway.admin.LocalAlias;
+import io.taffrail.gateway.admin.LossesController;
 import io.taffrail.gateway.admin.ManyTopicConfigsController;
 import io.taffrail.gateway.admin.MembersController;
 import io.taffrail.gateway.admin.PartitionTransactionsController;
@@ -82,6 +83,7 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
     ConsumerGroupsController.class,
     ElectionsController.class,
     GroupLagsController.class,
+    LossesController.class,
     GroupOffsetsController.class,
     ManyTopicConfigsController.class,
     PartitionTransactionsController.class,

@@ -54,7 +54,12 @@ import org.springframework.core.env.Environment;
 /** The beans of a gateway. A process that embeds a gateway imports this class. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(GatewayProperties.class)
-@Import({GatewayWebConfiguration.class, SecurityConfiguration.class, AlertsLifecycle.class})
+@Import({
+    GatewayWebConfiguration.class,
+    SecurityConfiguration.class,
+    AlertsLifecycle.class,
+    UnreadLifecycle.class
+})
 public class GatewayConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayConfiguration.class);

@@ -5,6 +5,8 @@ import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
 import io.taffrail.protocol.wire.BrokerTieringResponse;
 import io.taffrail.protocol.wire.DiskActivitiesResponse;
+import io.taffrail.protocol.wire.ExpiredOffsetsRequest;
+import io.taffrail.protocol.wire.ExpiredOffsetsResponse;
 import io.taffrail.protocol.wire.GatewayNoticesResponse;
 import io.taffrail.protocol.wire.HeldRecordsResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
@@ -60,6 +62,10 @@ public interface BrokerProbe {
 
     /** What the groups in {@code retention.groups} hold in the partitions that the broker leads. */
     CompletableFuture<CallResult<HeldRecordsResponse>> heldRecords(int brokerId);
+
+    /** What the broker's retention has deleted. Requires level 11. */
+    CompletableFuture<CallResult<ExpiredOffsetsResponse>> expiredOffsets(
+            int brokerId, ExpiredOffsetsRequest request);
 
     /** Queries a gateway in the same way. Requires level 10. */
     CompletableFuture<CallResult<GatewayNoticesResponse>> notices(int gatewayId);

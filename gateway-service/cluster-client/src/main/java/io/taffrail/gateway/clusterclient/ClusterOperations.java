@@ -2,6 +2,7 @@ package io.taffrail.gateway.clusterclient;
 
 import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.Loss;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * membership. Separate from {@link ClusterAdmin}, which the produce and consume paths also use.
  */
 public interface ClusterOperations {
+
+    /** Adds losses to their reports, and dismisses other reports. It has no effect if repeated. */
+    CompletableFuture<CallResult<Done>> changeLosses(List<Loss> added, List<Loss.Key> dismissed);
 
     /**
      * Starts, replaces or cancels reassignments, each independently.

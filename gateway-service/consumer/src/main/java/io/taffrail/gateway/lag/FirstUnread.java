@@ -240,7 +240,7 @@ public final class FirstUnread {
         }
     }
 
-    private synchronized @Nullable Found cached(Key key) {
+    synchronized @Nullable Found cached(Key key) {
         return cache.get(key);
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -111,6 +112,14 @@ public final class GroupLags {
                                 return new Round(lags, bounds);
                             });
                 });
+    }
+
+    /** The offset, or a later one if an earlier measurement found no record before that. */
+    public long skipKnownGap(UUID topicId, int partition, long offset) {
+        return firstUnread.cached(new FirstUnread.Key(topicId, partition, offset))
+                        instanceof Found found
+                ? found.offset()
+                : offset;
     }
 
     private static List<Lag> counted(GroupProgress group, LogBounds bounds) {

@@ -37,6 +37,10 @@ public final class LagRounds {
     private long beganNs;
     private boolean hasBegun;
     private int rotation;
+    private volatile Measured last = new Measured(Map.of(), 0);
+
+    /** The lags of each local group, without those that could not be measured. */
+    public record Measured(Map<String, List<Lag>> groups, long stopwatchMs) {}
 
     private record GroupPartition(String group, TopicPartition partition) {}
 
@@ -67,6 +71,11 @@ public final class LagRounds {
                 }
             });
         }
+    }
+
+    /** The result of the latest round. Thread-safe. */
+    public Measured last() {
+        return last;
     }
 
     private CompletableFuture<Void> round() {
@@ -108,6 +117,7 @@ public final class LagRounds {
             ofGroups.put(group.group(), measured);
         }
         times = known;
+        last = new Measured(ofGroups, clock.stopwatchMs());
         series.publish(groups, ofGroups, clock.nowMs());
     }
 }

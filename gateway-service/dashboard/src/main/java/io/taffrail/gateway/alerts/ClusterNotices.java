@@ -32,6 +32,9 @@ public final class ClusterNotices {
                     "webhook_failing",
                     "upload_abandoned");
 
+    /** It is not one of {@link #TYPES}, which count as failed deliveries. */
+    public static final String UNREAD_AT_RISK = "unread_at_risk";
+
     private static final long AGE_MS_MAX = 1_000;
 
     /** A frozen gateway must not delay the other alerts. */
@@ -86,7 +89,7 @@ public final class ClusterNotices {
                                 (one, other) -> one.timeMs() > other.timeMs() ? one : other));
         return new Observation(
                 latest.values().stream()
-                        .filter(each -> TYPES.contains(each.type()))
+                        .filter(each -> isKnown(each.type()))
                         .map(each ->
                                 new Alert(
                                         each.id(),
@@ -97,7 +100,11 @@ public final class ClusterNotices {
                                         each.effect(),
                                         each.advice()))
                         .toList(),
-                alert -> isComplete || !TYPES.contains(alert.type()));
+                alert -> isComplete || !isKnown(alert.type()));
+    }
+
+    private static boolean isKnown(String type) {
+        return TYPES.contains(type) || type.equals(UNREAD_AT_RISK);
     }
 
     private void poll(List<Integer> peers) {

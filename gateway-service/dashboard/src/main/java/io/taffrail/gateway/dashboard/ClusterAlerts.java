@@ -53,6 +53,7 @@ record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
         String subject = alert.subject();
         GroupSnapshot groups = views.groups();
         return switch (alert.id().split("/", 2)[0]) {
+            case "loss" -> !LossFindings.isOpen(views.tally().image(), alert.id());
             case "controller" -> views.quorum().hasLeader();
             case "silent", "refused", "disk", "strays", "compactor", "compaction" ->
                     isSampled(subject);

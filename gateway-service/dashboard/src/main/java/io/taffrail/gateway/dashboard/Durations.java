@@ -1,7 +1,7 @@
 package io.taffrail.gateway.dashboard;
 
 /** Formats durations for display, in a single unit. */
-final class Durations {
+public final class Durations {
 
     private Durations() {}
 
@@ -12,7 +12,7 @@ final class Durations {
         return seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
     }
 
-    static String ofMs(long ms) {
+    public static String ofMs(long ms) {
         return ofSeconds(ms / 1_000);
     }
 }

@@ -1,6 +1,8 @@
 package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.dashboard.EventViews.Event;
+import io.taffrail.kernel.metadata.Loss;
+import io.taffrail.kernel.metadata.LossSentences;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.protocol.wire.HistoryLine;
 import java.util.ArrayList;
@@ -31,6 +33,8 @@ final class EventSentences {
                     Map.entry("ISR_CHANGED", "isr"),
                     Map.entry("COORDINATOR_CHANGED", "group"),
                     Map.entry("REPLICAS_CHANGED", "admin"),
+                    Map.entry("LOSS_REPORTED", "group"),
+                    Map.entry("LOSS_DISMISSED", "group"),
                     Map.entry("TOPIC_CREATED", "topic"),
                     Map.entry("TOPIC_DELETED", "topic"),
                     Map.entry("PARTITIONS_ADDED", "topic"),
@@ -172,6 +176,8 @@ final class EventSentences {
                                             subject,
                                             before.path("partitions").asInt(0),
                                             after.path("partitions").asInt(0));
+                    case "LOSS_REPORTED" -> loss(subject, after);
+                    case "LOSS_DISMISSED" -> "report dismissed: " + loss(subject, before);
                     case "LEADER_CHANGED" -> election(subject, before, after);
                     case "REPLICA_REPORTED" -> report(subject, line.reason(), after);
                     case "ISR_CHANGED" -> isr(subject, before, after);
@@ -210,6 +216,19 @@ final class EventSentences {
 
     private static String reason(@Nullable String name) {
         return name == null ? "" : REASONS.getOrDefault(name, words(name));
+    }
+
+    private static String loss(String topic, JsonNode facts) {
+        Loss.Kind kind =
+                Loss.Kind.valueOf(facts.path("cause").asString("").toUpperCase(Locale.ROOT));
+        return LossSentences.summary(
+                        kind,
+                        facts.path("group").asString(""),
+                        topic,
+                        facts.path("records").asLong(0))
+                + " (offsets: "
+                + facts.path("offsets").asString("")
+                + ")";
     }
 
     private static String election(String subject, JsonNode before, JsonNode after) {

@@ -44,6 +44,9 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         CERTIFICATE_EXPIRES("warn"),
         CONNECT_UNREACHABLE("warn"),
         CONNECTOR_FAILED("warn"),
+        UNREAD_AT_RISK("warn"),
+        UNREAD_LOST("warn"),
+        LATE_WRITE("warn"),
         INBOUND_BLOCKED("warn"),
         INBOUND_REJECTED("warn"),
         INBOUND_UNVERIFIED("warn"),
@@ -110,6 +113,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         String page =
                 switch (impact) {
                     case GROUP_LAG -> "group";
+                    case UNREAD_AT_RISK -> LossFindings.pageOf(alert);
                     case UPLOAD_ABANDONED -> "topic";
                     case QUEUE_PROBLEM, QUEUE_LAG, WEBHOOK_BLOCKED, WEBHOOK_FAILING -> "queues";
                     case INBOUND_BLOCKED, INBOUND_REJECTED, INBOUND_UNVERIFIED -> "inbound";

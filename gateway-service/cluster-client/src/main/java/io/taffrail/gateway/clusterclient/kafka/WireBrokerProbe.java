@@ -26,6 +26,8 @@ import io.taffrail.protocol.wire.BrokerTieringRequest;
 import io.taffrail.protocol.wire.BrokerTieringResponse;
 import io.taffrail.protocol.wire.DiskActivitiesRequest;
 import io.taffrail.protocol.wire.DiskActivitiesResponse;
+import io.taffrail.protocol.wire.ExpiredOffsetsRequest;
+import io.taffrail.protocol.wire.ExpiredOffsetsResponse;
 import io.taffrail.protocol.wire.GatewayNoticesRequest;
 import io.taffrail.protocol.wire.GatewayNoticesResponse;
 import io.taffrail.protocol.wire.HeldRecordsRequest;
@@ -154,6 +156,12 @@ final class WireBrokerProbe implements BrokerProbe {
     @Override
     public CompletableFuture<CallResult<GatewayNoticesResponse>> notices(int gatewayId) {
         return poll(gatewayId, new GatewayNoticesRequest(), GatewayNoticesResponse.class);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<ExpiredOffsetsResponse>> expiredOffsets(
+            int brokerId, ExpiredOffsetsRequest request) {
+        return poll(brokerId, request, ExpiredOffsetsResponse.class);
     }
 
     private <T extends ApiMessage> CompletableFuture<CallResult<T>> poll(

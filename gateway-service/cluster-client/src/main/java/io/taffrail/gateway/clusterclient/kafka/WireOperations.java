@@ -6,7 +6,10 @@ import io.taffrail.gateway.clusterclient.ClusterOperations;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.protocol.wire.ChangeApiKeyResponse;
+import io.taffrail.protocol.wire.ChangeLossesRequest;
 import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -243,5 +246,18 @@ public final class WireOperations implements ClusterOperations {
                         ? failure.rejected()
                         : new Rejection(ErrorCode.UNKNOWN_SERVER_ERROR, "error " + code);
         return new Outcome(name, why);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Done>> changeLosses(
+            List<Loss> added, List<Loss.Key> dismissed) {
+        return controller.send(
+                new ChangeLossesRequest(added, dismissed),
+                ChangeApiKeyResponse.class,
+                response ->
+                        ControllerCalls.done(
+                                response.errorCode(),
+                                response.errorMessage(),
+                                "the reports of losses"));
     }
 }

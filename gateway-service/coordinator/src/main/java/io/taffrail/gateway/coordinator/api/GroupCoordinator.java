@@ -2,6 +2,7 @@ package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.LocalGroups;
+import io.taffrail.gateway.clusterclient.LocalPositions;
 import io.taffrail.gateway.coordinator.Call;
 import io.taffrail.gateway.coordinator.CoordinatorPorts;
 import io.taffrail.gateway.coordinator.CoordinatorRuntime;
@@ -34,6 +35,7 @@ public final class GroupCoordinator implements GroupRequestRouter, LocalGroups, 
     private final CoordinatorPorts ports;
     private final Map<String, String> properties;
     private final CoordinatorRuntime<GroupRequest<?>, GroupEntry> runtime;
+    private final CoordinatedPositions positions = new CoordinatedPositions(this);
     private volatile GroupSettings settings;
     private volatile EffectiveConfigs configs = EffectiveConfigs.ofCluster(MetadataImage.EMPTY);
     private volatile int batchBytesMax = Integer.MAX_VALUE;
@@ -55,7 +57,8 @@ public final class GroupCoordinator implements GroupRequestRouter, LocalGroups, 
                         () ->
                                 new GroupMachine(
                                         () -> settings,
-                                        groupId -> ShareLimits.of(configs, groupId)),
+                                        groupId -> ShareLimits.of(configs, groupId),
+                                        positions::onExpired),
                         new GroupRecords(),
                         () -> batchBytesMax);
     }
@@ -144,6 +147,10 @@ public final class GroupCoordinator implements GroupRequestRouter, LocalGroups, 
                     }
                     return groups;
                 });
+    }
+
+    public LocalPositions positions() {
+        return positions;
     }
 
     public GroupSettings settings() {

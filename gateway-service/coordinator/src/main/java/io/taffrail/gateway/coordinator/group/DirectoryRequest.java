@@ -1,8 +1,12 @@
 package io.taffrail.gateway.coordinator.group;
 
+import io.taffrail.gateway.clusterclient.GroupPosition;
 import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
+import io.taffrail.gateway.clusterclient.LocalPositions;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.List;
+import java.util.Set;
 
 /** Requests that apply to groups of any protocol. */
 public sealed interface DirectoryRequest<R> extends GroupRequest<R> {
@@ -34,6 +38,23 @@ public sealed interface DirectoryRequest<R> extends GroupRequest<R> {
      * Returns the groups of a coordinator partition that have rebalanced in the last 20 minutes.
      */
     record SurveyRebalances() implements DirectoryRequest<List<GroupRebalances>> {
+        @Override
+        public String groupId() {
+            return "";
+        }
+    }
+
+    /** Returns the committed offsets in these partitions, which belong to these topics. */
+    record SurveyPositions(Set<String> topics, Set<TopicPartition> partitions)
+            implements DirectoryRequest<List<GroupPosition>> {
+        @Override
+        public String groupId() {
+            return "";
+        }
+    }
+
+    /** Returns the topics of all share groups. */
+    record SurveyQueues() implements DirectoryRequest<List<LocalPositions.Queue>> {
         @Override
         public String groupId() {
             return "";

@@ -36,6 +36,11 @@ public final class RecentRebalances {
         add(inProgress == null ? now : inProgress.at, cause, client, timeoutMs);
     }
 
+    /** When the latest began, in Unix milliseconds; 0 if none is known. */
+    public long lastMs() {
+        return newestLast.isEmpty() ? 0 : newestLast.getLast().at.wallMs();
+    }
+
     /** Null without a rebalance in the last 20 minutes. */
     public @Nullable GroupRebalances of(String group, Moment now) {
         newestLast.removeIf(each -> now.msSince(each.at) > WINDOW_MS);

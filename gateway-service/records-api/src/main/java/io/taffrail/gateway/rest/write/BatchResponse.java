@@ -79,12 +79,8 @@ final class BatchResponse {
                 });
         out.ascii("],\"ok\":").number(outcomes.count() - failed);
         out.ascii(",\"failed\":").number(failed);
-        String before = ",\"warnings\":[";
-        for (String warning : warnings) {
-            out.ascii(before).string(warning);
-            before = ",";
-        }
-        out.ascii(warnings.isEmpty() ? "}\n" : "]}\n");
+        RetentionWarning.append(out, warnings);
+        out.ascii("}\n");
         response.end();
     }
 }

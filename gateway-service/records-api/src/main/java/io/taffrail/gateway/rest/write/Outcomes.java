@@ -47,6 +47,7 @@ public final class Outcomes implements AutoCloseable {
     private long firstOffset;
     private long timestampMs;
 
+    private long oldestMs = Long.MAX_VALUE;
     private int count;
     private int rejectedCount;
     private boolean hasScheduled;
@@ -146,6 +147,9 @@ public final class Outcomes implements AutoCloseable {
     }
 
     private void add(int newPartition, long offset, long newTimestampMs) {
+        if (newPartition >= 0) {
+            oldestMs = Math.min(oldestMs, newTimestampMs);
+        }
         boolean extendsRun =
                 runLength > 0
                         && runPartition == newPartition
@@ -175,6 +179,11 @@ public final class Outcomes implements AutoCloseable {
 
     private static long offsetAt(long firstOffset, int index) {
         return firstOffset < 0 ? -1 : firstOffset + index;
+    }
+
+    /** The oldest timestamp of the written records. */
+    long oldestMs() {
+        return oldestMs;
     }
 
     int count() {

@@ -51,6 +51,7 @@ public final class ProduceEndpoint {
     private final BodyReader bodies;
     private final KnownSchemas schemas;
     private final Clock clock;
+    private final RetentionWarning retention;
 
     public ProduceEndpoint(WritePipeline pipeline, KnownSchemas schemas, Clock clock) {
         this.pipeline = pipeline;
@@ -58,6 +59,7 @@ public final class ProduceEndpoint {
         this.bodies = pipeline.bodies();
         this.schemas = schemas;
         this.clock = clock;
+        this.retention = new RetentionWarning(topics, clock);
     }
 
     public void post(HttpCall call, String topicName) throws IOException, InterruptedException {
@@ -100,7 +102,7 @@ public final class ProduceEndpoint {
             var rows = new CsvRows(call, schemas, topicName, topics.recordBytesMax(topicName));
             BatchResponse.send(call, text(call, target, key, rows::records), rows.warnings());
         } else if (EventRequest.isBatch(call)) {
-            BatchResponse.send(call, events(call, target, key), Set.of());
+            respond(call, target, events(call, target, key));
         } else if (isEvent) {
             boolean isText = EventRequest.isStructured(call);
             try (Body body =
@@ -136,10 +138,14 @@ public final class ProduceEndpoint {
                                         JsonDocument.values(
                                                 body.bytes(), ProduceRequest.of(call), nowMs));
             }
-            BatchResponse.send(call, outcomes, Set.of());
+            respond(call, target, outcomes);
         } else {
             lines(call, target, key, asksForStream);
         }
+    }
+
+    private void respond(HttpCall call, WriteTarget topic, Outcomes outcomes) throws IOException {
+        BatchResponse.send(call, outcomes, retention.of(topic.name(), outcomes.oldestMs()));
     }
 
     private WriteTarget target(HttpCall call, String name) {
@@ -276,7 +282,11 @@ public final class ProduceEndpoint {
                                     + "/records/"
                                     + written.offset());
         }
-        written.respond(call, topic.name(), hasOffset ? 201 : 202);
+        written.respond(
+                call,
+                topic.name(),
+                hasOffset ? 201 : 202,
+                retention.of(topic.name(), written.timestampMs()));
     }
 
     /** Checked during parsing, so that no part of the body is written. */
@@ -301,8 +311,7 @@ public final class ProduceEndpoint {
         boolean isUpload =
                 asksForStream || (call.request().getContentLengthLong() < 0 && mayStream(call));
         if (!isUpload) {
-            BatchResponse.send(
-                    call, held(call, topic, key, bodies.holdText(call.request())), Set.of());
+            respond(call, topic, held(call, topic, key, bodies.holdText(call.request())));
             return;
         }
         ProduceAcks acks = ProduceRequest.acks(call);
@@ -316,9 +325,16 @@ public final class ProduceEndpoint {
         try (var text = new BufferedInputStream(TextBody.open(call.request()))) {
             if (!asksForStream && isDocument(call, text)) {
                 HeldBytes whole = bodies.holdText(call.request(), text);
-                BatchResponse.send(call, held(call, topic, key, whole), Set.of());
+                respond(call, topic, held(call, topic, key, whole));
             } else {
-                pipeline.stream(call, topic.get(), acks, timing, new LineReports(), parser, text);
+                pipeline.stream(
+                        call,
+                        topic.get(),
+                        acks,
+                        timing,
+                        new LineReports(oldestMs -> retention.of(topic.name(), oldestMs)),
+                        parser,
+                        text);
             }
         }
     }

@@ -9,6 +9,8 @@ import io.taffrail.gateway.coordinator.group.DirectoryRequest.Deleted;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Listed;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyGroups;
+import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyPositions;
+import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyQueues;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyRebalances;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
@@ -16,6 +18,7 @@ import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupType;
 import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.offsets.GroupOffsets;
+import io.taffrail.gateway.coordinator.group.offsets.PositionHistory;
 import io.taffrail.gateway.coordinator.group.share.ShareGroup;
 import io.taffrail.kernel.fault.ErrorCode;
 
@@ -26,10 +29,12 @@ final class DirectoryRequestRules {
 
     private final Groups groups;
     private final GroupOffsets offsets;
+    private final PositionHistory history;
 
-    DirectoryRequestRules(Groups groups, GroupOffsets offsets) {
+    DirectoryRequestRules(Groups groups, GroupOffsets offsets, PositionHistory history) {
         this.groups = groups;
         this.offsets = offsets;
+        this.history = history;
     }
 
     void handle(Call<?> call, DirectoryRequest<?> request, Turn<GroupEntry> turn) {
@@ -42,6 +47,12 @@ final class DirectoryRequestRules {
                     turn.succeed(call.replyTo(survey), GroupSurvey.of(groups, turn.image()));
             case SurveyRebalances survey ->
                     turn.succeed(call.replyTo(survey), GroupSurvey.rebalances(groups, turn.now()));
+            case SurveyPositions survey ->
+                    turn.succeed(
+                            call.replyTo(survey),
+                            history.positions(survey.topics(), survey.partitions(), turn.nowMs()));
+            case SurveyQueues survey ->
+                    turn.succeed(call.replyTo(survey), GroupSurvey.queues(groups));
             case DeleteGroup delete -> delete(delete, call.replyTo(delete), turn);
         }
     }

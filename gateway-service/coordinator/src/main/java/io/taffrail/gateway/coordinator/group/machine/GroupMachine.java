@@ -1,5 +1,6 @@
 package io.taffrail.gateway.coordinator.group.machine;
 
+import io.taffrail.gateway.clusterclient.LocalPositions.Expired;
 import io.taffrail.gateway.coordinator.Call;
 import io.taffrail.gateway.coordinator.CoordinatorStateMachine;
 import io.taffrail.gateway.coordinator.Growth;
@@ -24,6 +25,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetExpiry;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetTimer;
 import io.taffrail.gateway.coordinator.group.offsets.PendingOffsetChanged;
+import io.taffrail.gateway.coordinator.group.offsets.PositionHistory;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry;
 import io.taffrail.gateway.coordinator.group.share.ShareGroup;
 import io.taffrail.gateway.coordinator.group.share.ShareLimits;
@@ -34,6 +36,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,7 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
     private final ShareProtocol share;
     private final GroupOffsets offsets;
     private final OffsetExpiry expiry;
+    private final PositionHistory history;
 
     /** Share groups have the default settings. */
     public GroupMachine(Supplier<GroupSettings> settings) {
@@ -64,14 +68,25 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
 
     public GroupMachine(
             Supplier<GroupSettings> settings, Function<String, ShareLimits> shareLimits) {
+        this(settings, shareLimits, _ -> {});
+    }
+
+    /**
+     * @param onExpired must not block
+     */
+    public GroupMachine(
+            Supplier<GroupSettings> settings,
+            Function<String, ShareLimits> shareLimits,
+            Consumer<Expired> onExpired) {
         share = new ShareProtocol(groups, shareLimits);
         classic = new ClassicProtocol(groups, settings);
         consumer =
                 new ConsumerProtocol(
                         groups, settings, new OnlineMigration(groups, classic, settings));
         offsets = new GroupOffsets(groups, settings);
-        expiry = new OffsetExpiry(groups, settings);
-        directory = new DirectoryRequestRules(groups, offsets);
+        expiry = new OffsetExpiry(groups, settings, onExpired);
+        history = new PositionHistory(groups, expiry);
+        directory = new DirectoryRequestRules(groups, offsets, history);
     }
 
     @Override
@@ -145,7 +160,10 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
             case ClassicEntry classicEntry -> classic.replay(classicEntry);
             case ConsumerEntry consumerEntry -> consumer.replay(consumerEntry);
             case ShareEntry shareEntry -> share.replay(shareEntry);
-            case OffsetCommitted committed -> offsets.replay(committed);
+            case OffsetCommitted committed -> {
+                history.onCommit(committed);
+                offsets.replay(committed);
+            }
             case PendingOffsetChanged opened -> offsets.replay(opened);
             default -> throw new IllegalArgumentException("no protocol writes " + entry);
         }

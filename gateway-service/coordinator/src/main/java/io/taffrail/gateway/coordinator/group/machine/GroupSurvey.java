@@ -1,6 +1,7 @@
 package io.taffrail.gateway.coordinator.group.machine;
 
 import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
+import io.taffrail.gateway.clusterclient.LocalPositions;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupMembership;
@@ -28,6 +29,17 @@ final class GroupSurvey {
                 .filter(group -> !(group.membership() instanceof ShareGroup))
                 .map(group -> of(group, image))
                 .toList();
+    }
+
+    static List<LocalPositions.Queue> queues(Groups groups) {
+        List<LocalPositions.Queue> queues = new ArrayList<>();
+        for (Group group : groups.all()) {
+            if (group.membership() instanceof ShareGroup share) {
+                share.topicIds()
+                        .forEach(id -> queues.add(new LocalPositions.Queue(group.id(), id)));
+            }
+        }
+        return queues;
     }
 
     static List<GroupRebalances> rebalances(Groups groups, Moment now) {

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.coordinator.group.offsets;
 
+import io.taffrail.gateway.clusterclient.GroupPosition;
+import io.taffrail.gateway.clusterclient.LocalPositions.Expired;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
@@ -12,6 +14,7 @@ import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +31,13 @@ public final class OffsetExpiry {
 
     private final Groups groups;
     private final Supplier<GroupSettings> settings;
+    private final Consumer<Expired> onExpired;
 
-    public OffsetExpiry(Groups groups, Supplier<GroupSettings> settings) {
+    public OffsetExpiry(
+            Groups groups, Supplier<GroupSettings> settings, Consumer<Expired> onExpired) {
         this.groups = groups;
         this.settings = settings;
+        this.onExpired = onExpired;
     }
 
     public void onLoaded(Turn<GroupEntry> turn) {
@@ -53,6 +59,7 @@ public final class OffsetExpiry {
         }
         for (TopicPartition partition : expiredPartitions(group, membership, turn.nowMs())) {
             if (!RetentionHold.names(turn.image(), partition.topic(), group.id())) {
+                report(group, partition, turn);
                 turn.write(new OffsetCommitted(group.id(), partition, null));
             }
         }
@@ -62,6 +69,34 @@ public final class OffsetExpiry {
                 && isExpired(membership.emptySinceMs(), turn.nowMs())) {
             membership.erase(turn);
         }
+    }
+
+    /** The offsets of a group with members expire only in topics that it has left. */
+    private void report(Group group, TopicPartition partition, Turn<GroupEntry> turn) {
+        CommittedOffset offset = group.offsets().get(partition.topic(), partition.partition());
+        TopicImage topic = turn.image().topic(partition.topic());
+        if (offset != null && topic != null && expiresMs(group, offset) != GroupPosition.NEVER) {
+            onExpired.accept(
+                    new Expired(
+                            group.id(),
+                            topic.id(),
+                            partition.partition(),
+                            offset.offset(),
+                            turn.nowMs()));
+        }
+    }
+
+    /** When the offset of a group without members expires, unless its topic names the group. */
+    long expiresMs(Group group, CommittedOffset offset) {
+        GroupMembership membership = group.membership();
+        if (membership != null && membership.hasMembers()) {
+            return GroupPosition.NEVER;
+        }
+        long emptySinceMs = membership == null ? NEVER : membership.emptySinceMs();
+        return offset.expireTimestampMs() >= 0
+                ? offset.expireTimestampMs()
+                : Math.max(offset.commitTimestampMs(), emptySinceMs)
+                        + settings.get().offsetsRetentionMs();
     }
 
     private static boolean hasUnknownSubscription(GroupMembership membership) {

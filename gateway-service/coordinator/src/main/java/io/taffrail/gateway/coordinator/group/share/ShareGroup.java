@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The members and topics of one share group. */
@@ -34,6 +35,10 @@ public final class ShareGroup implements GroupMembership {
         return new Rejection(
                 reason,
                 "group " + id + " is a share group: use a share consumer or another group id");
+    }
+
+    public List<UUID> topicIds() {
+        return topics.stream().map(Topic::id).toList();
     }
 
     /** Whether partition leaders may have progress of this group. */

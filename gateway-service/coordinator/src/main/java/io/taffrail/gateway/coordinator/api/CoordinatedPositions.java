@@ -1,0 +1,68 @@
+package io.taffrail.gateway.coordinator.api;
+
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GroupPosition;
+import io.taffrail.gateway.clusterclient.LocalPositions;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyPositions;
+import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyQueues;
+import io.taffrail.gateway.coordinator.group.GroupRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** Collects the positions of all coordinator partitions that this gateway owns. Thread-safe. */
+final class CoordinatedPositions implements LocalPositions {
+    private static final int EXPIRED_MAX = 20_000;
+
+    private final GroupRequestRouter coordinator;
+    private final Deque<Expired> expired = new ArrayDeque<>();
+
+    CoordinatedPositions(GroupRequestRouter coordinator) {
+        this.coordinator = coordinator;
+    }
+
+    synchronized void onExpired(Expired offset) {
+        if (expired.size() < EXPIRED_MAX) {
+            expired.add(offset);
+        }
+    }
+
+    @Override
+    public synchronized List<Expired> takeExpired(int countMax) {
+        List<Expired> taken = new ArrayList<>();
+        while (taken.size() < countMax && !expired.isEmpty()) {
+            taken.add(expired.remove());
+        }
+        return taken;
+    }
+
+    @Override
+    public CompletableFuture<Survey<GroupPosition>> positions(Set<TopicPartition> partitions) {
+        return survey(
+                new SurveyPositions(
+                        partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()),
+                        partitions));
+    }
+
+    @Override
+    public CompletableFuture<Survey<LocalPositions.Queue>> queues() {
+        return survey(new SurveyQueues());
+    }
+
+    private <T> CompletableFuture<Survey<T>> survey(GroupRequest<List<T>> request) {
+        return coordinator
+                .submitToAll(request)
+                .thenApply(responses -> {
+                    List<T> items = new ArrayList<>();
+                    responses.forEach(each -> each.accept(items::addAll, _ -> {}));
+                    return new Survey<>(
+                            items,
+                            responses.stream().allMatch(CallResult.Success.class::isInstance));
+                });
+    }
+}

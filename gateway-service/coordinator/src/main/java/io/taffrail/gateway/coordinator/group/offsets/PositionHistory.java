@@ -1,0 +1,111 @@
+package io.taffrail.gateway.coordinator.group.offsets;
+
+import io.taffrail.gateway.clusterclient.GroupPosition;
+import io.taffrail.gateway.clusterclient.GroupPosition.Stay;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.coordinator.group.CommittedOffset;
+import io.taffrail.gateway.coordinator.group.Group;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
+import io.taffrail.gateway.coordinator.group.Groups;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The offsets that recent commits have replaced. They show where a group was when retention deleted
+ * records, even if it has caught up since. Replaying the log rebuilds them.
+ */
+public final class PositionHistory {
+    /** For one coordinator partition. They are needed for the seconds until the next check. */
+    private static final int STAYS_MAX = 1_024;
+
+    /** A group that commits in a tight loop must not displace the others. */
+    private static final long STAY_MS_MIN = 250;
+
+    /** Compaction can have removed the commits between two older ones. */
+    private static final long KEPT_MS = 600_000;
+
+    private record Key(String group, TopicPartition partition) {}
+
+    private record Replaced(Key key, Stay stay) {}
+
+    private final Groups groups;
+    private final OffsetExpiry expiry;
+    private final Deque<Replaced> newestLast = new ArrayDeque<>();
+
+    public PositionHistory(Groups groups, OffsetExpiry expiry) {
+        this.groups = groups;
+        this.expiry = expiry;
+    }
+
+    /** Call before the entry is applied. */
+    public void onCommit(OffsetCommitted entry) {
+        Group group = groups.find(entry.groupId());
+        CommittedOffset next = entry.value();
+        if (group == null || next == null) {
+            return;
+        }
+        CommittedOffset last =
+                group.offsets().get(entry.partition().topic(), entry.partition().partition());
+        if (last != null && next.commitTimestampMs() - last.commitTimestampMs() >= STAY_MS_MIN) {
+            newestLast.addLast(
+                    new Replaced(
+                            new Key(group.id(), entry.partition()),
+                            stay(group, last, next.commitTimestampMs())));
+            if (newestLast.size() > STAYS_MAX) {
+                newestLast.removeFirst();
+            }
+        }
+    }
+
+    private static Stay stay(Group group, CommittedOffset offset, long untilMs) {
+        GroupMembership membership = group.membership();
+        return new Stay(
+                offset.offset(),
+                offset.commitTimestampMs(),
+                untilMs,
+                membership != null && membership.hasMembers()
+                        ? membership.recentRebalances().lastMs()
+                        : GroupPosition.NEVER);
+    }
+
+    public List<GroupPosition> positions(
+            Set<String> topics, Set<TopicPartition> partitions, long nowMs) {
+        Map<Key, List<Stay>> earlier = new HashMap<>();
+        for (Replaced each : newestLast) {
+            if (nowMs - each.stay.untilMs() < KEPT_MS && partitions.contains(each.key.partition)) {
+                earlier.computeIfAbsent(each.key, _ -> new ArrayList<>()).add(each.stay);
+            }
+        }
+
+        List<GroupPosition> found = new ArrayList<>();
+        for (Group group : groups.all()) {
+            for (TopicPartition partition :
+                    GroupOffsets.partitions(
+                            group, topic -> topics.contains(topic) && mayRead(group, topic))) {
+                CommittedOffset offset =
+                        group.offsets().get(partition.topic(), partition.partition());
+                if (offset != null && partitions.contains(partition)) {
+                    var stays =
+                            new ArrayList<>(
+                                    earlier.getOrDefault(
+                                            new Key(group.id(), partition), List.of()));
+                    stays.add(stay(group, offset, GroupPosition.NEVER));
+                    found.add(
+                            new GroupPosition(
+                                    group.id(), partition, stays, expiry.expiresMs(group, offset)));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static boolean mayRead(Group group, String topic) {
+        GroupMembership membership = group.membership();
+        return membership == null || !membership.hasMembers() || membership.isSubscribedTo(topic);
+    }
+}
