@@ -8,6 +8,7 @@ import { seconds } from "../../format/times";
 import { GroupsNotMeasured } from "../groups/GroupsNotMeasured";
 import { groupSignal, groupStateWords } from "../groups/groupState";
 import { HeldRecords } from "./HeldRecords";
+import styles from "./Topic.module.css";
 import { useTopic } from "./TopicPage";
 import { NoneVisible } from "../../design/NoneVisible";
 
@@ -54,7 +55,7 @@ export function TopicGroups() {
     .map(([name, group]) => ({ name, ...group }))
     .toSorted((left, right) => compareLong(right.lagRecords, left.lagRecords));
   return (
-    <>
+    <div className={styles.stack}>
       {topic.hold != null && <HeldRecords {...topic.hold} />}
       <Panel flush>
         {topic.offline > 0 ? (
@@ -77,6 +78,6 @@ export function TopicGroups() {
           }
         />
       </Panel>
-    </>
+    </div>
   );
 }
