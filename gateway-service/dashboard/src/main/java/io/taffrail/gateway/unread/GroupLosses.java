@@ -61,6 +61,7 @@ final class GroupLosses {
         expired.addAll(sources.positions().takeExpired(PENDING_MAX - expired.size()));
         expired.removeIf(each ->
                 !(image.topic(each.topicId()) instanceof TopicImage topic
+                        && topic.partition(each.partition()) != null
                         && WatchedGroups.includes(image, each.group(), topic)));
         if (!expired.isEmpty()) {
             checkExpired(image);

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.unread;
 
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RecoveryImage;
 import io.taffrail.protocol.wire.ExpiredRange;
 import java.util.ArrayList;
@@ -16,6 +17,10 @@ final class RecentDeletions {
 
     private final SequencedMap<RecoveryImage.Key, List<ExpiredRange>> byPartition =
             new LinkedHashMap<>();
+
+    void forgetDeletedTopics(MetadataImage image) {
+        byPartition.keySet().removeIf(each -> image.topic(each.topicId()) == null);
+    }
 
     void add(ExpiredRange range) {
         var key =

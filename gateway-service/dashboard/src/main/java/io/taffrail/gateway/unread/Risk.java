@@ -72,7 +72,7 @@ record Risk(
                                             : "Start or add workers";
                             default -> "Start or add consumers";
                         }
-                        + ", or keep them: "
+                        + ", or keep the records: "
                         + command);
     }
 }

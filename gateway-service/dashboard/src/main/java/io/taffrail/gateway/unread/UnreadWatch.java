@@ -92,6 +92,7 @@ public final class UnreadWatch {
     private void checkRisks(MetadataImage image) {
         long nowMs = sources.clock().nowMs();
         var rules = new RiskRules(image, EffectiveConfigs.ofCluster(image), nowMs);
+        deletions.forgetDeletedTopics(image);
         growth.refresh(image);
         groups.check(rules);
         queues.check(rules);
