@@ -122,7 +122,11 @@ check_test_programs() {
   has openssl || lacks openssl openssl openssl openssl openssl
   has ps || lacks ps procps procps-ng procps-ng -
   has curl || lacks curl curl curl curl curl
-  if [ -z "$modules" ]; then has shellcheck || lacks ShellCheck shellcheck ShellCheck shellcheck shellcheck; fi
+  if [ -z "$modules" ]; then
+    has shellcheck || lacks ShellCheck shellcheck ShellCheck shellcheck shellcheck
+    has pyflakes3 || has pyflakes || lacks Pyflakes pyflakes3 python3-pyflakes py3-pyflakes - 'run: pipx install pyflakes'
+    has mypy || lacks mypy mypy python3-mypy py3-mypy mypy
+  fi
   if selects system-tests; then check_client_programs; fi
   if selects system-tests || selects deploy; then
     { has promtool && has prometheus; } || lacks Prometheus prometheus - prometheus prometheus 'download it from https://prometheus.io and add it to PATH'
