@@ -33,13 +33,14 @@ def fill(http_port: int, kafka_port: int, partitions: int, megabytes: int) -> No
     clusters = f'http://127.0.0.1:{http_port}/v3/clusters'
     with urllib.request.urlopen(clusters) as response:
         cluster = json.load(response)['data'][0]['cluster_id']
-    topic = {'topic_name': TOPIC, 'partitions_count': partitions, 'configs': [{'name': 'max.message.bytes', 'value': str(BATCH_BYTES_MAX)}]}
+    settings = {'max.message.bytes': str(BATCH_BYTES_MAX), 'cleanup.policy': 'compact'}
+    topic = {'topic_name': TOPIC, 'partitions_count': partitions, 'configs': [{'name': name, 'value': value} for name, value in settings.items()]}
     urllib.request.urlopen(urllib.request.Request(f'{clusters}/{cluster}/topics', json.dumps(topic).encode(), {'Content-Type': 'application/json'})).close()
     with tempfile.NamedTemporaryFile() as value:
         value.write(os.urandom(megabytes * 1_000_000))
         value.flush()
         for partition in range(partitions):
-            kcat(kafka_port, '-P', '-t', TOPIC, '-p', str(partition), value.name)
+            kcat(kafka_port, '-P', '-t', TOPIC, '-p', str(partition), '-k', str(partition), value.name)
 
 
 def evict(directory: str) -> None:
@@ -66,7 +67,7 @@ def over_http(method: str, path: str) -> Reader:
             until, size = time.monotonic() + READ_S, 0
             while time.monotonic() < until and (data := response.read1(1 << 20)):
                 size += len(data)
-        return 'served' if size >= 1_000_000 else 'without a record'
+        return 'served' if size >= 1_000_000 else 'without a record yet'
     return read
 
 
@@ -75,8 +76,11 @@ READERS: dict[str, Reader] = {
     'lookup by time': look_up,
     'page': over_http('GET', 'records?from=earliest'),
     'page from a time': over_http('GET', 'records?from=2020-01-01'),
+    'last records': over_http('GET', 'records?from=-1'),
+    'single record': over_http('GET', 'partitions/0/records/0'),
+    'table': over_http('GET', 'table/0'),
     'stream': over_http('GET', 'sse?from=earliest'),
-    'search': over_http('GET', 'records?search=no-such-text'),
+    'search': over_http('GET', 'records?search=a'),
     'queue': over_http('POST', 'queues/workers/receive?limit=10&wait=20s'),
 }
 

@@ -84,6 +84,11 @@ public sealed interface Read {
         boolean visit(BatchReader record) throws CorruptBatchException;
     }
 
+    /** The size of the fetched batches. */
+    default int sizeBytes() {
+        return this instanceof Records records ? records.fetched().batches().remaining() : 0;
+    }
+
     /** Classifies the error of a fetch or of a request for offsets. */
     static Failure failure(Rejection why) {
         ErrorCode reason = why.reason();

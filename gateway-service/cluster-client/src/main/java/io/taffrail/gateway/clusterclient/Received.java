@@ -30,6 +30,11 @@ public record Received(List<Part> parts, long lockMs) {
         void visit(Job job, BatchReader record) throws CorruptBatchException;
     }
 
+    /** The size of the batches. */
+    public long sizeBytes() {
+        return parts.stream().mapToLong(part -> part.batches.sizeBytes()).sum();
+    }
+
     public List<Job> jobs() {
         return parts.stream().flatMap(part -> part.jobs.stream()).toList();
     }

@@ -262,26 +262,27 @@ final class PullReader {
             long to,
             PullAccumulator accumulator,
             Function<ReadCursor, Read> fetch) {
-        var chunks = new ChunkReader(reader, schemas);
-        for (long position = from; position < to; ) {
-            CallResult<Optional<FetchedChunk>> result = chunks.read(partition, position, fetch);
-            if (result instanceof CallResult.Failure<Optional<FetchedChunk>>(Rejection why)) {
-                return withRemedy(why, position);
-            }
-            if (!(result instanceof CallResult.Success<Optional<FetchedChunk>>(var found))
-                    || found.isEmpty()) {
-                break;
-            }
-            FetchedChunk chunk = found.get();
-            try {
-                position = accumulator.add(chunk, position, to);
-            } catch (CorruptBatchException e) {
-                return withRemedy(Read.corrupt(e), position);
-            }
-            if (position == chunk.firstOffset()
-                    || to == Long.MAX_VALUE
-                            && (position >= chunk.endOffset() || accumulator.isFull())) {
-                break;
+        try (var chunks = new ChunkReader(reader, schemas)) {
+            for (long position = from; position < to; ) {
+                CallResult<Optional<FetchedChunk>> result = chunks.read(partition, position, fetch);
+                if (result instanceof CallResult.Failure<Optional<FetchedChunk>>(Rejection why)) {
+                    return withRemedy(why, position);
+                }
+                if (!(result instanceof CallResult.Success<Optional<FetchedChunk>>(var found))
+                        || found.isEmpty()) {
+                    break;
+                }
+                FetchedChunk chunk = found.get();
+                try {
+                    position = accumulator.add(chunk, position, to);
+                } catch (CorruptBatchException e) {
+                    return withRemedy(Read.corrupt(e), position);
+                }
+                if (position == chunk.firstOffset()
+                        || to == Long.MAX_VALUE
+                                && (position >= chunk.endOffset() || accumulator.isFull())) {
+                    break;
+                }
             }
         }
         return null;

@@ -3,12 +3,15 @@ package io.taffrail.gateway.search;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.memory.MemoryBudget;
 import io.taffrail.gateway.memory.ReservedMemory;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Prefetches for one search, from a few partitions at a time, while the previous chunk is searched.
@@ -35,8 +38,20 @@ final class ReadAhead {
     private final Deque<Chunk> inFlight = new ArrayDeque<>();
     private int aheadMax = AHEAD_MAX;
 
-    /** A fetch, and the memory that it holds until it is closed. */
-    record Chunk(Cursor cursor, CompletableFuture<Read> result, ReservedMemory memory)
+    /** Large batches are not prefetched, because that has reserved too little for them. */
+    private boolean isAtLargeBatches;
+
+    /**
+     * A fetch, and the memory that it holds until it is closed.
+     *
+     * @param result empty if it must be fetched when it is needed
+     */
+    record Chunk(
+            Cursor cursor,
+            long offset,
+            CompletableFuture<Optional<Read>> result,
+            ReservedMemory memory,
+            LargeBatchMemory large)
             implements AutoCloseable {
 
         void holds(int bytes) {
@@ -45,6 +60,7 @@ final class ReadAhead {
 
         @Override
         public void close() {
+            large.close();
             memory.close();
         }
     }
@@ -87,13 +103,32 @@ final class ReadAhead {
 
     private void fetch(ReservedMemory room) {
         Cursor cursor = idle.remove();
-        inFlight.add(
-                new Chunk(
-                        cursor,
-                        new ReadCursor(reader, cursor.partition(), cursor.fetchOffset())
-                                .skippingDeleted()
-                                .readStored(FETCH_BYTES, DOWNLOAD_MS),
-                        room));
+        long offset = cursor.fetchOffset();
+        CompletableFuture<Optional<Read>> result =
+                isAtLargeBatches
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : fetch(cursor, offset)
+                                .thenApply(read ->
+                                        isLarge(read) ? Optional.empty() : Optional.of(read));
+        inFlight.add(new Chunk(cursor, offset, result, room, new LargeBatchMemory()));
+    }
+
+    private CompletableFuture<Read> fetch(Cursor cursor, long offset) {
+        return new ReadCursor(reader, cursor.partition(), offset)
+                .skippingDeleted()
+                .readStored(FETCH_BYTES, DOWNLOAD_MS);
+    }
+
+    /** Waits for the chunk's records. */
+    Read read(Chunk chunk) {
+        Supplier<Read> fetch = () -> fetch(chunk.cursor, chunk.offset).join();
+        Read read = chunk.result.join().orElseGet(() -> chunk.large.fetch(fetch, Read::sizeBytes));
+        isAtLargeBatches = isLarge(read);
+        return read;
+    }
+
+    private static boolean isLarge(Read read) {
+        return LargeBatchMemory.isLarge(read.sizeBytes());
     }
 
     /**

@@ -132,7 +132,7 @@ public final class Search implements AutoCloseable {
     private @Nullable Rejection searchNext(MatchSink matches) throws InterruptedException {
         try (Chunk chunk = ahead.next()) {
             Cursor cursor = chunk.cursor();
-            return switch (chunk.result().join()) {
+            return switch (ahead.read(chunk)) {
                 case Read.Records read -> {
                     chunk.holds(read.fetched().batches().remaining());
                     yield search(cursor, read.fetched(), read.nextOffset(), matches);

@@ -5,6 +5,7 @@ import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.lang.ref.WeakReference;
@@ -17,12 +18,13 @@ import org.jspecify.annotations.Nullable;
  * while that is still in memory, so create a new reader, or call {@link #forget}, when the log
  * start may have moved. Owned by one thread.
  */
-public final class ChunkReader {
+public final class ChunkReader implements AutoCloseable {
 
     private static final WeakReference<@Nullable FetchedChunk> NOTHING = new WeakReference<>(null);
 
     private final PartitionReader reader;
     private final KnownSchemas schemas;
+    private final LargeBatchMemory memory = new LargeBatchMemory();
 
     /** Weak, because no memory is reserved between two reads. */
     private WeakReference<@Nullable FetchedChunk> last = NOTHING;
@@ -50,7 +52,9 @@ public final class ChunkReader {
      */
     CallResult<FetchedChunk> covering(TopicPartition partition, long offset, int fetchBytes) {
         FetchedChunk known = last.get();
-        if (known != null && known.covers(partition, offset)) {
+        if (known != null
+                && known.covers(partition, offset)
+                && !LargeBatchMemory.isLarge(known.fetchedBytes())) {
             return CallResult.of(known);
         }
         return read(
@@ -70,19 +74,22 @@ public final class ChunkReader {
      */
     public CallResult<Optional<FetchedChunk>> read(
             TopicPartition partition, long offset, Function<ReadCursor, Read> fetch) {
-        FetchedChunk known = last.get();
-        Read rest = known == null ? null : known.rest(partition, offset);
-        if (rest != null) {
-            // Without a fetch to wait for, a long batch would keep other requests off this CPU.
-            Thread.yield();
-        }
-        return switch (rest == null
-                ? fetch.apply(new ReadCursor(reader, partition, offset))
-                : rest) {
+        return switch (memory.fetch(() -> restOr(fetch, partition, offset), Read::sizeBytes)) {
             case Read.Records records -> verify(records);
             case Read.CaughtUp _ -> CallResult.of(Optional.empty());
             case Read.Failure failure -> CallResult.failure(failure.why());
         };
+    }
+
+    private Read restOr(Function<ReadCursor, Read> fetch, TopicPartition partition, long offset) {
+        FetchedChunk known = last.get();
+        Read rest = known == null ? null : known.rest(partition, offset);
+        if (rest == null) {
+            return fetch.apply(new ReadCursor(reader, partition, offset));
+        }
+        // Without a fetch to wait for, a long batch would keep other requests off this CPU.
+        Thread.yield();
+        return rest;
     }
 
     private CallResult<Optional<FetchedChunk>> verify(Read.Records records) {
@@ -98,5 +105,11 @@ public final class ChunkReader {
     /** The next read goes to the leader. */
     void forget() {
         last = NOTHING;
+    }
+
+    /** Releases the memory of the last chunk. The reader can be used again. */
+    @Override
+    public void close() {
+        memory.close();
     }
 }

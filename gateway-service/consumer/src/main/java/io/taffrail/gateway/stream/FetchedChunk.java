@@ -173,6 +173,11 @@ public final class FetchedChunk {
         return range.wholeEnd() - range.begin();
     }
 
+    /** The size of the whole fetch, which the chunk retains. */
+    public int fetchedBytes() {
+        return read.sizeBytes();
+    }
+
     /** The approximate size of the records as JSON. */
     public long decodedBytes() {
         return range.decodedBytes();

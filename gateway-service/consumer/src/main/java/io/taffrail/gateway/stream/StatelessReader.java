@@ -72,7 +72,7 @@ public final class StatelessReader {
     }
 
     /** A page that is being read, a fetch at a time. */
-    public final class Reading {
+    public final class Reading implements AutoCloseable {
 
         private final Map<TopicPartition, Long> next;
         private final Map<TopicPartition, Long> ends;
@@ -121,6 +121,12 @@ public final class StatelessReader {
 
         public boolean isEnded() {
             return partitions.isEmpty() || left <= 0 || bytesLeft <= 0;
+        }
+
+        /** Releases the memory of the last records. Reading can continue afterwards. */
+        @Override
+        public void close() {
+            chunks.close();
         }
 
         /** Whether reading has started. */

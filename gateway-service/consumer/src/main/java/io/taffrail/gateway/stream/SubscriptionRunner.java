@@ -374,6 +374,7 @@ public final class SubscriptionRunner {
         } catch (CorruptBatchException e) {
             rejection = Read.corrupt(e);
         } finally {
+            catchUpReader.close();
             fetches.catchUpReads().release();
         }
         onRejected(cursor, rejection);

@@ -11,6 +11,7 @@ import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
@@ -28,7 +29,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,10 +171,20 @@ public final class QueueWorker {
         List<Job> jobs = List.of();
         List<String> undelivered = List.of();
         try (ReservedMemory heap =
-                services.memory().reading().takeInProgress(FETCH_BYTES + JSON_BYTES)) {
-            long requestedMs = services.clock().nowMs();
+                        services.memory().reading().takeInProgress(FETCH_BYTES + JSON_BYTES);
+                var large = new LargeBatchMemory()) {
+            var requestedMs = new AtomicLong();
             CallResult<Received> response =
-                    queue().flatMap(_ -> session.receive(limit, FETCH_BYTES, options.lockMs()));
+                    receiveWithin(
+                            large,
+                            () -> {
+                                requestedMs.set(services.clock().nowMs());
+                                return queue().flatMap(_ ->
+                                        session.receive(limit, FETCH_BYTES, options.lockMs()));
+                            },
+                            receipts -> {
+                                var _ = settle(receipts, Action.RETURN, 0, null);
+                            });
             if (!(response instanceof CallResult.Success<Received>(Received received))) {
                 return response.map(_ -> List.of());
             }
@@ -181,7 +195,7 @@ public final class QueueWorker {
                     encode(
                             received,
                             options.encoding(),
-                            requestedMs + received.lockMs(),
+                            requestedMs.get() + received.lockMs(),
                             json,
                             heap);
             undelivered = jobs.stream().map(Job::receipt).toList();
@@ -202,6 +216,26 @@ public final class QueueWorker {
         } finally {
             returnUndelivered(undelivered, 0);
         }
+    }
+
+    /**
+     * Receives records whose batches fit into the memory.
+     *
+     * @param giveBack returns the others to the queue, by their receipts
+     */
+    public static CallResult<Received> receiveWithin(
+            LargeBatchMemory memory,
+            Supplier<CallResult<Received>> receive,
+            Consumer<List<String>> giveBack) {
+        return memory.fetch(
+                receive,
+                result -> result.fold(Received::sizeBytes, _ -> 0L),
+                result ->
+                        result.accept(
+                                dropped ->
+                                        giveBack.accept(
+                                                dropped.jobs().stream().map(Job::receipt).toList()),
+                                _ -> {}));
     }
 
     /** Encodes the first jobs, and returns their receipts. */

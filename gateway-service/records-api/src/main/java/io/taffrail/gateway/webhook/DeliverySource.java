@@ -15,6 +15,7 @@ import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.delivery.WebhookDelivery;
 import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.queue.QueueWorker;
@@ -31,6 +32,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Locks a webhook's records, and encodes those for which it has memory. Not for concurrent use. */
 final class DeliverySource {
@@ -76,11 +78,20 @@ final class DeliverySource {
                     "this gateway has not read topic %s yet: check that its leader is up"
                             .formatted(StateTopics.SCHEMAS));
         }
-        try (ReservedMemory heap = services.memory().reading().takeInProgress(FETCH_BYTES)) {
-            long lockedMs = services.monotonicMs();
+        try (ReservedMemory heap = services.memory().reading().takeInProgress(FETCH_BYTES);
+                var large = new LargeBatchMemory()) {
+            var lockedMs = new AtomicLong();
             missingBytes = 0;
-            return session.receive(recordsMax, FETCH_BYTES, LOCK_MS)
-                    .flatMap(received -> encode(received, lockedMs, priority, heap));
+            return QueueWorker.receiveWithin(
+                            large,
+                            () -> {
+                                lockedMs.set(services.monotonicMs());
+                                return session.receive(recordsMax, FETCH_BYTES, LOCK_MS);
+                            },
+                            receipts ->
+                                    receipts.forEach(
+                                            each -> settlements.add(each, Settlement.RETURN)))
+                    .flatMap(received -> encode(received, lockedMs.get(), priority, heap));
         }
     }
 

@@ -12,6 +12,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.schema.KnownSchemas;
@@ -80,8 +81,16 @@ final class OneRecord {
             HeldBytes held,
             boolean isReserved)
             throws InterruptedException {
-        try (ReservedMemory heap = memory.reading().takeInProgress(HEAP_BYTES)) {
-            JsonBytes json = find(partition, offset, isolation, encoding, heap);
+        try (ReservedMemory heap = memory.reading().takeInProgress(HEAP_BYTES);
+                var large = new LargeBatchMemory()) {
+            Read read =
+                    large.fetch(
+                            () ->
+                                    new ReadCursor(reader.of(isolation), partition, offset)
+                                            .confirmingEnd()
+                                            .next(FETCH_BYTES),
+                            Read::sizeBytes);
+            JsonBytes json = find(read, offset, encoding, heap);
             if (json == null) {
                 return 0;
             }
@@ -109,16 +118,9 @@ final class OneRecord {
                 Problem.badRequest("offset " + text + " is not a non-negative integer"));
     }
 
-    private @Nullable JsonBytes find(
-            TopicPartition partition,
-            long offset,
-            Isolation isolation,
-            Encoding encoding,
-            ReservedMemory heap)
+    private @Nullable JsonBytes find(Read read, long offset, Encoding encoding, ReservedMemory heap)
             throws CorruptBatchException {
-        return switch (new ReadCursor(reader.of(isolation), partition, offset)
-                .confirmingEnd()
-                .next(FETCH_BYTES)) {
+        return switch (read) {
             case Read.CaughtUp _, Read.OutOfRange _ -> null;
             case Read.Failure failure -> throw new ProblemException(Problem.of(failure.why()));
             case Read.Records records -> {

@@ -295,7 +295,9 @@ final class RecordPages {
     private ResumeToken endOf(Reading reading) throws InterruptedException {
         while (!reading.isEnded()) {
             try (ReservedMemory _ =
-                    memory.reading().takeInProgress(HEAP_PER_FETCHED_BYTE * (long) FETCH_BYTES)) {
+                            memory.reading()
+                                    .takeInProgress(HEAP_PER_FETCHED_BYTE * (long) FETCH_BYTES);
+                    reading) {
                 orProblem(reading.read(FETCH_BYTES));
             }
         }
@@ -341,7 +343,8 @@ final class RecordPages {
             Reading reading, int fetchBytes, PageFormat form, HeldBytes held, LongConsumer ends)
             throws InterruptedException {
         try (ReservedMemory heap =
-                memory.reading().takeInProgress(HEAP_PER_FETCHED_BYTE * (long) fetchBytes)) {
+                        memory.reading().takeInProgress(HEAP_PER_FETCHED_BYTE * (long) fetchBytes);
+                reading) {
             CallResult<List<Slice>> slices = reading.read(fetchBytes);
             if (slices instanceof CallResult.Failure<List<Slice>>(Rejection why)) {
                 return why;

@@ -125,15 +125,12 @@ final class TimeOrder {
             return 0;
         }
         try (ReservedMemory heap =
-                memory.reading()
-                        .takeInProgress(RecordPages.HEAP_PER_FETCHED_BYTE * (long) fetchBytes)) {
+                        memory.reading()
+                                .takeInProgress(
+                                        RecordPages.HEAP_PER_FETCHED_BYTE * (long) fetchBytes);
+                var chunks = new ChunkReader(reader.of(query.isolation()), schemas)) {
             FetchedChunk chunk =
-                    orProblem(
-                                    new ChunkReader(reader.of(query.isolation()), schemas)
-                                            .read(
-                                                    partition,
-                                                    from,
-                                                    cursor -> cursor.next(fetchBytes)))
+                    orProblem(chunks.read(partition, from, cursor -> cursor.next(fetchBytes)))
                             .orElse(null);
             if (chunk == null) {
                 upcoming.scannedUpTo(from, true);

@@ -9,6 +9,8 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.rest.read.ProxyRecords;
@@ -18,6 +20,7 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.Subscriptions;
+import io.taffrail.gateway.table.KeyLookup;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.TableRecord;
 import io.taffrail.gateway.table.Tables;
@@ -27,6 +30,7 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * {@code GET /topics/{t}/table} and {@code GET /topics/{t}/table/{key}}: the latest records of a
@@ -81,12 +85,40 @@ public final class TableEndpoint {
         if (rejection != null) {
             throw new ProblemException(Problem.of(rejection));
         }
+        Supplier<KeyLookup> find =
+                () -> orProblem(key.find(reader.of(SubscribeQuery.isolation(call)), partitions));
+        // Off-heap, because the client may not read it.
+        try (HeldBytes body = memory.hold()) {
+            long missingBytes = hold(call, topic, keyText, key, find, body, false);
+            if (missingBytes > 0) {
+                orProblem(body.reserve(missingBytes));
+                var _ = hold(call, topic, keyText, key, find, body, true);
+            }
+            if (body.size() > 0) {
+                body.writeTo(call.response().getOutputStream());
+            }
+        }
+    }
+
+    /**
+     * Sets the response's status and headers, and appends its body to the held bytes.
+     *
+     * @return the number of bytes that must be reserved first, or 0
+     */
+    private long hold(
+            HttpCall call,
+            String topic,
+            String keyText,
+            TableKeys key,
+            Supplier<KeyLookup> find,
+            HeldBytes held,
+            boolean isReserved)
+            throws IOException, InterruptedException {
         Preconditions conditions = Preconditions.of(call);
         Encoding encoding = SubscribeQuery.encoding(call, Framing.LINE);
-        try (ReservedMemory heap = memory.reading().takeInProgress(FETCH_BYTES)) {
-            TableRecord latest =
-                    orProblem(key.find(reader.of(SubscribeQuery.isolation(call)), partitions))
-                            .latest();
+        try (ReservedMemory heap = memory.reading().takeInProgress(FETCH_BYTES);
+                var large = new LargeBatchMemory()) {
+            TableRecord latest = large.fetch(find, TableEndpoint::fetchedBytes).latest();
             if (latest == null) {
                 throw new ProblemException(key.notFound(topic));
             }
@@ -95,35 +127,53 @@ public final class TableEndpoint {
             if (!conditions.isMatch(latest.tag())) {
                 throw conditions.failure(call, keyText, tag);
             }
+            boolean isModified = !conditions.isListedInNoneMatch(latest.tag(), tag);
+            ByteBuffer body = isModified ? body(call, latest, encoding) : ByteBuffer.allocate(0);
+            if (body.limit() > HeldBytes.FIRST_BYTES
+                    && !isReserved
+                    && !held.tryReserve(body.limit())) {
+                return body.limit();
+            }
             call.response().setHeader("ETag", tag);
             call.response().setHeader("Cache-Control", "no-cache");
             call.response().setHeader("Vary", "Accept");
-            if (conditions.isListedInNoneMatch(latest.tag(), tag)) {
-                call.empty(304);
+            if (isModified) {
+                describe(call, latest, body.limit());
+                held.append(body.array(), 0, body.limit());
             } else {
-                send(call, latest, encoding);
+                call.empty(304);
             }
+            return 0;
         } catch (CorruptBatchException e) {
             throw ProxyRecords.corrupt(e);
         }
     }
 
-    private static void send(HttpCall call, TableRecord record, Encoding encoding)
-            throws IOException, CorruptBatchException {
+    private static long fetchedBytes(KeyLookup lookup) {
+        return lookup.latest() instanceof TableRecord record ? record.chunk().fetchedBytes() : 0;
+    }
+
+    private static ByteBuffer body(HttpCall call, TableRecord record, Encoding encoding)
+            throws CorruptBatchException {
         if (call.accepts(BYTES)) {
-            byte[] value = value(record);
-            call.caller().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, value.length);
+            return ByteBuffer.wrap(value(record));
+        }
+        var out = new JsonBytes(1024);
+        record.chunk().encode(encoding, 0, 1, out, () -> {});
+        return ByteBuffer.wrap(out.array(), 0, out.size());
+    }
+
+    private static void describe(HttpCall call, TableRecord record, int bodyBytes) {
+        call.caller().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, bodyBytes);
+        call.response().setStatus(200);
+        call.response().setContentType(call.accepts(BYTES) ? BYTES : "application/json");
+        call.response().setContentLength(bodyBytes);
+        if (call.accepts(BYTES)) {
             setPositionHeaders(call, record.partition().partition(), record.offset());
             call.response().setHeader("Kafka-Timestamp", IsoTime.format(record.timestampMs()));
             // The value may be HTML with a script, which must not run on this origin.
             call.response().setHeader("X-Content-Type-Options", "nosniff");
-            call.send(200, BYTES, value, value.length);
-            return;
         }
-        var out = new JsonBytes(1024);
-        record.chunk().encode(encoding, 0, 1, out, () -> {});
-        call.caller().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, out.size());
-        call.json(200, out.toByteArray());
     }
 
     /** Sets the record's position as headers, for responses whose body does not include it. */

@@ -1,0 +1,47 @@
+package io.taffrail.gateway.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+class LargeBatchMemoryTest {
+
+    private static final long MB = 1 << 20;
+
+    private final MemoryBudget budget = new MemoryBudget(32 * MB, 0, 0, 0);
+    private final LargeBatchMemory first = new LargeBatchMemory(budget);
+    private final LargeBatchMemory second = new LargeBatchMemory(budget);
+    private final List<Long> dropped = new CopyOnWriteArrayList<>();
+
+    @Test
+    void aBatchWithoutRoomIsDroppedAndFetchedAgain() {
+        fetch(first, 20 * MB);
+
+        var waiting = CompletableFuture.supplyAsync(() -> fetch(second, 15 * MB));
+        await().until(() -> budget.waitingCount() == 1);
+        first.close();
+
+        assertThat(waiting.join()).isEqualTo(15 * MB);
+        assertThat(dropped).containsExactly(15 * MB);
+        assertThat(budget.takenBytes()).isEqualTo(15 * MB);
+    }
+
+    @Test
+    void aLoneReaderAndOrdinaryBatchesNeverWait() {
+        fetch(first, 100 * MB);
+        fetch(first, 100 * MB);
+        fetch(second, MB);
+        first.close();
+
+        assertThat(dropped).isEmpty();
+        assertThat(budget.takenBytes()).isZero();
+    }
+
+    private long fetch(LargeBatchMemory memory, long bytes) {
+        return memory.fetch(() -> bytes, Long::longValue, dropped::add);
+    }
+}
