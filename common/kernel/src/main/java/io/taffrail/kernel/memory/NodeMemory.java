@@ -37,6 +37,7 @@ public final class NodeMemory {
         INTERNAL_DECODED(16, 0),
         INTERNAL_RESPONSES(0, 32),
         REPLICATION(10, 0),
+        ARRIVING_RECORDS(8, 0),
         FETCH_SESSIONS(10, 0),
         PRODUCER_STATE(8, 0),
         QUEUE_STATE(10, 0),

@@ -153,6 +153,14 @@ public enum LanePurpose {
         };
     }
 
+    /** Whether its responses have records for clients. Followers have their own memory pool. */
+    boolean servesReaders() {
+        return switch (this) {
+            case READ, LARGE_READ, DISK_READ, LONG_POLL, QUEUE -> true;
+            default -> false;
+        };
+    }
+
     /** The lane of a purpose that has only one. */
     public Lane lane() {
         return lanes[0];

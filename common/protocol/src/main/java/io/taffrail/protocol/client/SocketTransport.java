@@ -11,12 +11,13 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.client.NodeConnection.PendingNodeRequest;
 import io.taffrail.protocol.security.PeerSecurity;
 import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.Encryption;
-import io.taffrail.protocol.wire.FrameReader;
 import io.taffrail.protocol.wire.NettyTransport;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -151,8 +152,7 @@ final class SocketTransport implements Transport {
                         expectedIds.apply(key.address()),
                         loop,
                         closed -> connections.remove(key, closed));
-        Runnable connecting =
-                () -> resolveAndConnect(key.address(), connection, loop, peerSecurity);
+        Runnable connecting = () -> resolveAndConnect(key, connection, loop, peerSecurity);
         if (NetUtil.createByteArrayFromIpAddressString(key.address().host()) == null) {
             lookups.execute(connecting);
         } else {
@@ -162,13 +162,12 @@ final class SocketTransport implements Transport {
     }
 
     private void resolveAndConnect(
-            NodeAddress address,
-            NodeConnection connection,
-            EventLoop loop,
-            PeerSecurity peerSecurity) {
+            Key key, NodeConnection connection, EventLoop loop, PeerSecurity peerSecurity) {
+        NodeAddress address = key.address();
         try {
             connect(
                     new InetSocketAddress(InetAddress.getByName(address.host()), address.port()),
+                    key.lane().purpose(),
                     connection,
                     loop,
                     peerSecurity,
@@ -187,6 +186,7 @@ final class SocketTransport implements Transport {
      */
     private void connect(
             InetSocketAddress address,
+            LanePurpose purpose,
             NodeConnection connection,
             EventLoop loop,
             PeerSecurity peerSecurity,
@@ -197,7 +197,7 @@ final class SocketTransport implements Transport {
                     protected void initChannel(Channel channel) {
                         sockets.add(channel);
                         if (sslHandler == null) {
-                            begin(channel, connection);
+                            begin(channel, purpose, connection);
                             return;
                         }
                         channel.pipeline().addLast(Encryption.handlers(sslHandler));
@@ -205,9 +205,15 @@ final class SocketTransport implements Transport {
                                 .handshakeFuture()
                                 .addListener(done -> {
                                     if (done.isSuccess()) {
-                                        begin(channel, connection);
+                                        begin(channel, purpose, connection);
                                     } else if (peerSecurity.isTransition()) {
-                                        connect(address, connection, loop, peerSecurity, null);
+                                        connect(
+                                                address,
+                                                purpose,
+                                                connection,
+                                                loop,
+                                                peerSecurity,
+                                                null);
                                     } else {
                                         connection.closeBecause(
                                                 "failed the TLS handshake: " + done.cause(),
@@ -230,14 +236,13 @@ final class SocketTransport implements Transport {
                 });
     }
 
-    private void begin(Channel channel, NodeConnection connection) {
-        channel.pipeline()
-                .addLast(
-                        new FrameReader(
-                                RESPONSE_BYTES_MIN,
-                                config.responseBytesMax(),
-                                FrameReader.Gate.ON_HEAP))
-                .addLast(connection);
+    private void begin(Channel channel, LanePurpose purpose, NodeConnection connection) {
+        SharedPool pool =
+                purpose.servesReaders()
+                        ? NodeMemory.OF_PROCESS.pool(NodeMemory.Use.ARRIVING_RECORDS)
+                        : SharedPool.unlimited();
+        ResponseGate.install(channel, pool, RESPONSE_BYTES_MIN, config.responseBytesMax());
+        channel.pipeline().addLast(connection);
     }
 
     /**
