@@ -15,6 +15,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -219,6 +220,49 @@ class SchemaPermissionsTest {
                 .contains("\"error_code\":403");
         assertThat(asClerk("DELETE", path, "")).contains("\"error_code\":403");
         assertThat(asClerk("GET", "/subjects", "")).doesNotContain("money.proto");
+    }
+
+    @Test
+    void anImportedFileWithAnOwnerFollowsItsAcls() throws Exception {
+        String file = "{'schemaType':'PROTOBUF','schema':'message Salary {}'}";
+        secured.gateway()
+                .cluster()
+                .apply(
+                        new AclAdded(
+                                new Acl(
+                                        ResourcePattern.prefix(ResourceKind.TOPIC, "staff/"),
+                                        Principal.user("payroll"),
+                                        "*",
+                                        Operation.WRITE,
+                                        true)));
+        register("staff%2Fsalary.proto", file);
+
+        assertThat(
+                        List.of(
+                                asClerk("GET", "/subjects/staff%2Fsalary.proto/versions/1", ""),
+                                asClerk("POST", "/subjects/staff%2Fbonus.proto/versions", file)))
+                .allMatch(body -> body.contains("\"error_code\":403"));
+
+        secured.allow("clerk", Operation.DESCRIBE, ResourceKind.TOPIC, "staff/salary.proto");
+        assertThat(asClerk("POST", "/subjects/staff%2Fsalary.proto/versions", file))
+                .contains("\"version\":1");
+    }
+
+    @Test
+    void concurrentProducersCreateOnlyOneVersionOfAnImportedFile() throws Exception {
+        String file =
+                "{'schemaType':'PROTOBUF','schema':'message M { optional int32 n%1$d = %1$d; }'}";
+        for (int round = 0; round < 20; round++) {
+            String path = "/subjects/race" + round + ".proto/versions";
+            try (var producers = Executors.newCachedThreadPool()) {
+                for (int field = 1; field <= 8; field++) {
+                    String body = file.formatted(field);
+                    var _ = producers.submit(() -> asClerk("POST", path, body));
+                }
+            }
+
+            assertThat(asClerk("GET", path, "")).isEqualTo("[1]");
+        }
     }
 
     @Test

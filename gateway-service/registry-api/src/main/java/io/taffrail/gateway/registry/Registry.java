@@ -4,6 +4,10 @@ import io.taffrail.gateway.clusterclient.ClusterAdmin;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.ConditionalWriter;
 import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.schema.TopicSubjects;
+import io.taffrail.kernel.access.Acl;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -175,6 +179,19 @@ public final class Registry implements AutoCloseable {
         return metadata.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.CONFLUENT_GUIDS
                 ? schema.content().guid()
                 : schema.content().legacyGuid();
+    }
+
+    /** Whether an ACL allows someone to write to the subject by its name or a prefix of it. */
+    public boolean hasOwner(String subject) {
+        String name = TopicSubjects.topicOf(subject);
+        return metadata.image().access().acls().stream()
+                .filter(acl ->
+                        acl.isAllowed()
+                                && (acl.operation() == Operation.WRITE
+                                        || acl.operation() == Operation.ALL))
+                .map(Acl::resource)
+                .anyMatch(each ->
+                        each.kind() == ResourceKind.TOPIC && !each.isAny() && each.covers(name));
     }
 
     /** See {@link SubjectTopics#of}. */

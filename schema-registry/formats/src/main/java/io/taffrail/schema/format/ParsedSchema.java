@@ -12,6 +12,11 @@ public interface ParsedSchema {
     /** The stored text. Schemas that differ only in formatting have the same text. */
     String text();
 
+    /** The text that releases before 0.5.0 stored for this schema. */
+    default String legacyText() {
+        return text();
+    }
+
     /** The same schema, with all parts whose order is insignificant in canonical order. */
     ParsedSchema normalized();
 

@@ -42,9 +42,23 @@ final class ProtoPrinter {
     /** Resolves names for the normalized form. Null for the plain text. */
     private final @Nullable FileDescriptor linked;
 
+    private final boolean hasNestedExtensions;
+
     ProtoPrinter(@Nullable FileDescriptor linked, boolean hasCustomOptions) {
+        this(linked, hasCustomOptions, true);
+    }
+
+    private ProtoPrinter(
+            @Nullable FileDescriptor linked,
+            boolean hasCustomOptions,
+            boolean hasNestedExtensions) {
+        this.hasNestedExtensions = hasNestedExtensions;
         this.linked = linked;
         this.options = new ProtoOptionPrinter(linked != null, hasCustomOptions);
+    }
+
+    static ProtoPrinter withoutNestedExtensions() {
+        return new ProtoPrinter(null, true, false);
     }
 
     String print(ProtoFileElement file) {
@@ -155,7 +169,8 @@ final class ProtoPrinter {
                                 .map(ExtensionsElement::toSchema)
                                 .flatMap(String::lines)
                                 .toList(),
-                        extensions(message.getExtendDeclarations()),
+                        extensions(
+                                hasNestedExtensions ? message.getExtendDeclarations() : List.of()),
                         nested));
     }
 

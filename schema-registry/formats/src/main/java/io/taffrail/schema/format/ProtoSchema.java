@@ -64,6 +64,11 @@ final class ProtoSchema implements ParsedSchema {
     }
 
     @Override
+    public String legacyText() {
+        return ProtoPrinter.withoutNestedExtensions().print(file);
+    }
+
+    @Override
     public ParsedSchema normalized() {
         String normal = normalText();
         try {

@@ -9,6 +9,7 @@ import io.taffrail.schema.Subject;
 import io.taffrail.schema.format.ParsedSchema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -105,11 +106,29 @@ public final class SchemaLookup {
         if (!isKnown) {
             throw RegistryException.unknownSubject(name);
         }
+        Predicate<RegisteredSchema> isWanted =
+                each -> (isDeletedToo || !each.isDeleted()) && request.contract().matches(each);
         return withDefinition(image, subject, request, isNormalized)
-                .filter(each -> isDeletedToo || !each.isDeleted())
-                .filter(request.contract()::matches)
+                .filter(isWanted)
                 .findFirst()
+                .or(() ->
+                        withLegacyText(image, subject, request, isNormalized)
+                                .filter(isWanted)
+                                .reduce((_, later) -> later))
                 .orElseThrow(RegistryException::unknownSchema);
+    }
+
+    /** Producers that never register must still find what an earlier release stored for them. */
+    private Stream<RegisteredSchema> withLegacyText(
+            RegistryImage image, Subject subject, SchemaRequest request, boolean isNormalized) {
+        SchemaContent sent = request.pinned(image, subject).content();
+        ParsedSchema parsed = parsing.parseRegistered(image, subject.context(), sent);
+        String text =
+                (normalizes(image, subject, isNormalized) ? parsed.normalized() : parsed)
+                        .legacyText();
+        var legacy = new SchemaContent(sent.type(), text, sent.references(), null, null);
+        return image.versions(subject.text()).values().stream()
+                .filter(each -> each.content().hasDefinitionOf(legacy));
     }
 
     /**

@@ -13,6 +13,8 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
+import io.taffrail.schema.rules.RegistryChange;
+import io.taffrail.schema.rules.RegistryException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +53,30 @@ final class RegistryPermissions {
         }
     }
 
-    /** Checks a registration again, now that its schema is known. */
-    static void requireFor(
-            RegistryRequest request, String subject, Supplier<@Nullable RegisteredSchema> added) {
+    /**
+     * Checks a registration again, now that its schema is known. A caller who may only create the
+     * subject gets a change that fails if another request creates it first.
+     */
+    static RegistryChange<RegisteredSchema> permitted(
+            RegistryRequest request,
+            String subject,
+            RegistryChange<RegisteredSchema> registration) {
+        Supplier<@Nullable RegisteredSchema> added =
+                () -> request.registry().validate(request.registry().known(), registration);
+        if (denialByTopic(request, Operation.WRITE, subject, added) == null) {
+            return registration;
+        }
         reject(denial(request, Operation.WRITE, subject, added));
+        return (image, nowMs) -> {
+            var decision = registration.decide(image, nowMs);
+            if (!decision.entries().isEmpty() && !image.versions(subject).isEmpty()) {
+                throw RegistryException.notPermitted(
+                        "Subject "
+                                + subject
+                                + " already has another schema: adding a version needs WRITE on its name");
+            }
+            return decision;
+        };
     }
 
     /** A reference reveals the schema and prevents its deletion. */
@@ -79,8 +101,8 @@ final class RegistryPermissions {
     }
 
     /**
-     * Protobuf serializers register each import under its file name. Such a subject belongs to no
-     * topic, so any producer may create it, but none may change it.
+     * Protobuf serializers register each import under its file name. Unless an ACL gives that name
+     * an owner, any producer may create it, but none may change it.
      */
     private static @Nullable Rejection denial(
             RegistryRequest request,
@@ -91,7 +113,8 @@ final class RegistryPermissions {
         if (rejection == null
                 || !subject.endsWith(".proto")
                 || isDenied(request, operation, subject)
-                || !request.call().caller().now().allowsAny(Operation.WRITE, ResourceKind.TOPIC)) {
+                || !request.call().caller().now().allowsAny(Operation.WRITE, ResourceKind.TOPIC)
+                || request.registry().hasOwner(subject)) {
             return rejection;
         }
         boolean isShared =

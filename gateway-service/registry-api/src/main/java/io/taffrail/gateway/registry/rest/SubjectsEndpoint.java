@@ -156,9 +156,9 @@ final class SubjectsEndpoint {
             // Ids are shared by all subjects of a context.
             RegistryPermissions.require(request, Operation.ALTER_CONFIGS, null);
         }
-        RegistryPermissions.requireFor(
-                request, subject.text(), () -> registry.validate(registry.known(), registration));
-        RegisteredSchema registered = registry.change(registration);
+        RegisteredSchema registered =
+                registry.change(
+                        RegistryPermissions.permitted(request, subject.text(), registration));
         return new SchemaResponses(request, parsing, registry.image()).version(registered);
     }
 
