@@ -151,22 +151,15 @@ final class ProtoCodec implements RecordCodec {
     }
 
     private byte[] print(DynamicMessage message, int recordBytes) throws IOException {
-        if (registry.find(ProtoDecimals.NAME) != null) {
-            return printCopy(message, recordBytes);
-        }
         try {
             return printed(message, recordBytes).toByteArray();
         } catch (InvalidProtocolBufferException e) {
-            // Few records have an Any of an unknown type, so it is not searched for in advance.
-            return printCopy(message, recordBytes);
+            // Few records have an Any of an unknown type, so only those are copied.
+            Message wrapped = ProtoUnknownAny.wrap(message, registry, 0);
+            return ProtoUnknownAny.unwrap(
+                            printed(wrapped, recordBytes).toString(StandardCharsets.ISO_8859_1))
+                    .getBytes(StandardCharsets.ISO_8859_1);
         }
-    }
-
-    private byte[] printCopy(DynamicMessage message, int recordBytes) throws IOException {
-        Message wrapped = ProtoUnknownAny.wrap(message, registry, 0);
-        return ProtoUnknownAny.unwrap(
-                        printed(wrapped, recordBytes).toString(StandardCharsets.ISO_8859_1))
-                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private JsonStreams.Output printed(Message message, int recordBytes) throws IOException {

@@ -54,10 +54,6 @@ final class ProtoFiles {
 
     private ProtoFiles() {}
 
-    static boolean isBundled(FileDescriptor file) {
-        return file.equals(KNOWN.get(file.getName()));
-    }
-
     /** Returns the file with that import name, or null. */
     static @Nullable FileDescriptor find(String name) throws InvalidSchema {
         FileDescriptor known = KNOWN.get(name);
@@ -70,7 +66,8 @@ final class ProtoFiles {
             }
             String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
             FileDescriptor linked = new ProtoLinker(Map.of()).link(name, ProtoElements.parse(text));
-            return KNOWN.computeIfAbsent(name, _ -> linked);
+            KNOWN.put(name, linked);
+            return linked;
         } catch (IOException e) {
             throw new IllegalStateException("cannot read the bundled file " + name, e);
         }

@@ -95,11 +95,6 @@ record ProtoReader(TypeRegistry types) {
             // A wrapper, a Struct and a ListValue are written as their only field.
             default -> put(message, type.findFieldByNumber(1), json, depth);
         }
-        if (ProtoDecimals.hasLegacyLayout(message)) {
-            throw new ValueMismatch(
-                    "a decimal with more digits than its precision",
-                    "a precision that covers all digits, or none");
-        }
         return message.buildPartial();
     }
 

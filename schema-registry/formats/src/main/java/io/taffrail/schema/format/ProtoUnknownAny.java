@@ -51,10 +51,7 @@ final class ProtoUnknownAny {
         }
     }
 
-    /**
-     * The message with a placeholder in each {@code Any} of an unknown type. The same pass converts
-     * {@link ProtoDecimals}.
-     */
+    /** The message with a placeholder in each {@code Any} of an unknown type. */
     static Message wrap(Message message, TypeRegistry types, int depth)
             throws InvalidProtocolBufferException {
         if (depth > DEPTH_MAX) {
@@ -63,9 +60,6 @@ final class ProtoUnknownAny {
         }
         if (message.getDescriptorForType().getFullName().equals("google.protobuf.Any")) {
             return wrapAny(message, types, depth);
-        }
-        if (ProtoDecimals.hasLegacyLayout(message)) {
-            return ProtoDecimals.converted(message);
         }
         Message.Builder copy = message.toBuilder();
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {

@@ -14,7 +14,6 @@ import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,47 +32,6 @@ class ProtoCodecTest {
             enum Kind { NEW = 0; PAID = 1; }
             message Other { string text = 1; }
             """;
-
-    private static final String PRICES =
-            """
-            syntax = "proto3"; import "confluent/type/decimal.proto";
-            message Prices { repeated confluent.type.Decimal all = 1; map<string, confluent.type.Decimal> named = 2; }
-            """;
-
-    @ParameterizedTest
-    @CsvSource({
-        // 12.50, -12.50 and 5E+1 with the scale in field 2.
-        "0a0204e21002, 0, 2",
-        "0a02fb1e1002, 0, 2",
-        "0a010510ffffffffffffffffff01, 0, -1",
-        // 12.50, 1250 and 0 from Confluent's serializers.
-        "0a0204e210041802, 4, 2",
-        "0a0204e21004, 4, 0",
-        "0a01001001, 1, 0"
-    })
-    void aDecimalKeepsItsScaleInBothLayouts(String hex, int precision, int scale) throws Exception {
-        byte[] record = HexFormat.of().parseHex("000a%02x%s".formatted(hex.length() / 2, hex));
-
-        assertThat(codec(PRICES).decode(record, 0, record.length, Unions.PLAIN))
-                .asString(UTF_8)
-                .contains("\"precision\":%d,\"scale\":%d}".formatted(precision, scale));
-    }
-
-    @Test
-    void aDecimalInAMapKeepsItsScale() throws Exception {
-        byte[] record = HexFormat.of().parseHex("00120b0a016112060a0204e21002");
-
-        assertThat(codec(PRICES).decode(record, 0, record.length, Unions.PLAIN))
-                .asString(UTF_8)
-                .contains("\"a\":{\"value\":\"BOI=\",\"precision\":0,\"scale\":2}");
-    }
-
-    @Test
-    void aPrecisionThatWouldBeReadAsAScaleIsRejected() {
-        assertThatThrownBy(() ->
-                        encode(codec(PRICES), "{\"all\":[{\"value\":\"BOI=\",\"precision\":2}]}"))
-                .hasMessageContaining("precision");
-    }
 
     @Test
     void recordsMatchProtobufsOwnEncoding() throws Exception {
