@@ -39,6 +39,9 @@ sealed interface EndTxnDecision {
                     : repeated(end, known);
         }
         if (known != null && isAbortAfterTimeout(end, known)) {
+            if (known.hasUnclaimedEpochFor(end.producer())) {
+                return new DecidedBefore(known);
+            }
             // If a successor caused the abort, it takes over first, and this producer is fenced.
             return known.status().isEnding()
                     ? new AfterMarkers()

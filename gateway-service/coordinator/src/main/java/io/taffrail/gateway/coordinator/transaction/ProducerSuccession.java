@@ -107,24 +107,29 @@ sealed interface ProducerSuccession {
                     "producer %d does not own transactional id %s: call initTransactions"
                             .formatted(producer.id(), request.transactionalId()));
         }
-        if (request instanceof Add add
-                && known.hasUnclaimedEpochFor(producer)
-                && !isOfOffsets(add)) {
-            // After this error, clients abort and request a new epoch.
-            return new Rejection(
-                    ErrorCode.INVALID_PRODUCER_ID_MAPPING,
-                    "epoch %d of transactional id %s ended when its transaction timed out: abort, and repeat the transaction in a new epoch"
-                            .formatted(producer.epoch(), request.transactionalId()));
-        }
         return known.isOf(producer) && Transaction.isUsable(producer.epoch())
                 ? null
                 : fenced(request, producer);
     }
 
-    /** No error of AddOffsetsToTxn makes librdkafka request an epoch, so it would retry forever. */
-    private static boolean isOfOffsets(Add add) {
-        return add.partitions().stream()
-                .anyMatch(each -> each.topic().equals(CoordinatedTopics.CONSUMER_OFFSETS));
+    /** As {@link #validate}, but a producer with an unclaimed epoch is told to request it. */
+    static @Nullable Rejection validateAdd(Add add, @Nullable Transaction known, long nowMs) {
+        if (known == null
+                || !known.hasUnclaimedEpochFor(add.producer())
+                || isStuck(add, known, nowMs)) {
+            return validate(add, add.producer(), known);
+        }
+        return new Rejection(
+                ErrorCode.INVALID_PRODUCER_ID_MAPPING,
+                "epoch %d of transactional id %s ended when its transaction timed out: abort, and repeat the transaction in a new epoch"
+                        .formatted(add.producer().epoch(), add.transactionalId()));
+    }
+
+    /** No error of AddOffsetsToTxn makes librdkafka request an epoch, so it could retry forever. */
+    private static boolean isStuck(Add add, Transaction known, long nowMs) {
+        return nowMs - known.updatedMs() >= known.timeoutMs()
+                && add.partitions().stream()
+                        .anyMatch(each -> each.topic().equals(CoordinatedTopics.CONSUMER_OFFSETS));
     }
 
     static Rejection fenced(TransactionRequest<?> request, ProducerIdentity producer) {

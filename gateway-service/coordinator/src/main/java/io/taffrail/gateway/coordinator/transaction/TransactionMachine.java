@@ -135,7 +135,7 @@ public final class TransactionMachine
             @Nullable Transaction known,
             Reply<Done> reply,
             Turn<TransactionWritten> turn) {
-        Rejection rejection = ProducerSuccession.validate(add, add.producer(), known);
+        Rejection rejection = ProducerSuccession.validateAdd(add, known, turn.nowMs());
         if (known == null || rejection != null) {
             turn.reject(reply, Objects.requireNonNull(rejection));
             return;
