@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.consume.PullConsumers;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.RequestMemoryMeters;
 import io.taffrail.gateway.memory.Spool;
@@ -31,6 +32,7 @@ final class GatewayMeters {
         MemoryMeters.register(meters, "http_bodies", requestMemory.held());
         MemoryMeters.register(meters, "http_writes", requestMemory.sending());
         MemoryMeters.register(meters, "http_reads", requestMemory.reading());
+        MemoryMeters.register(meters, "large_batches", LargeBatchMemory.usage());
         MemoryMeters.register(meters, "http_arriving", requestMemory.arriving());
         MemoryMeters.register(meters, "http_atomic_writes", requestMemory.atomic());
         Gauge.builder("taffrail.websocket.sessions", sockets, OpenSockets::count)

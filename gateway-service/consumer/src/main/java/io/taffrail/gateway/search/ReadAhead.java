@@ -84,7 +84,7 @@ final class ReadAhead {
         if (!cursor.isFetched()) {
             idle.addFirst(cursor);
         }
-        while (inFlight.size() < aheadMax && !isStuck()) {
+        while (inFlight.size() < aheadMax && !isAtLargeBatches && !isStuck()) {
             ReservedMemory free = memory.tryTake((long) HEAP_PER_FETCHED_BYTE * FETCH_BYTES);
             if (free == null) {
                 break;
@@ -110,7 +110,13 @@ final class ReadAhead {
                         : fetch(cursor, offset)
                                 .thenApply(read ->
                                         isLarge(read) ? Optional.empty() : Optional.of(read));
-        inFlight.add(new Chunk(cursor, offset, result, room, new LargeBatchMemory()));
+        inFlight.add(
+                new Chunk(
+                        cursor,
+                        offset,
+                        result,
+                        room,
+                        new LargeBatchMemory().releasing(room::close)));
     }
 
     private CompletableFuture<Read> fetch(Cursor cursor, long offset) {

@@ -102,6 +102,12 @@ public final class ChunkReader implements AutoCloseable {
         }
     }
 
+    /** See {@link LargeBatchMemory#releasing}. */
+    public ChunkReader releasing(Runnable release) {
+        var _ = memory.releasing(release);
+        return this;
+    }
+
     /** The next read goes to the leader. */
     void forget() {
         last = NOTHING;

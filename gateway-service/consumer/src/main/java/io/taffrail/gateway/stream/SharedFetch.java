@@ -5,6 +5,7 @@ import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -141,15 +142,21 @@ final class SharedFetch {
                 .accept(end -> replace(NO_CHUNKS, end, end), why -> onFailure(Read.failure(why)));
     }
 
-    private void fetch() {
+    private Read read() {
         int fetchBytes = limits.fetchBytesOf(followed.getAsInt());
         var cursor = new ReadCursor(reader, partition, ring.endOffset());
         Read read = cursor.read(fetchBytes, limits.fetchWaitMs()).join();
         logStartOffset.accumulateAndGet(cursor.logStartOffset(), Math::max);
-        switch (read) {
-            case Read.Records records -> append(records);
-            case Read.CaughtUp _ -> shrinkToShare();
-            case Read.Failure failure -> onFailure(failure);
+        return read;
+    }
+
+    private void fetch() {
+        try (var large = new LargeBatchMemory()) {
+            switch (large.fetch(this::read, Read::sizeBytes)) {
+                case Read.Records records -> append(records);
+                case Read.CaughtUp _ -> shrinkToShare();
+                case Read.Failure failure -> onFailure(failure);
+            }
         }
     }
 

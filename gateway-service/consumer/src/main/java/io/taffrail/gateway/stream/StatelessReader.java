@@ -72,7 +72,7 @@ public final class StatelessReader {
     }
 
     /** A page that is being read, a fetch at a time. */
-    public final class Reading implements AutoCloseable {
+    public final class Reading {
 
         private final Map<TopicPartition, Long> next;
         private final Map<TopicPartition, Long> ends;
@@ -123,10 +123,11 @@ public final class StatelessReader {
             return partitions.isEmpty() || left <= 0 || bytesLeft <= 0;
         }
 
-        /** Releases the memory of the last records. Reading can continue afterwards. */
-        @Override
-        public void close() {
-            chunks.close();
+        /**
+         * Close the result when the next records have been used; see {@link ChunkReader#releasing}.
+         */
+        public ChunkReader releasing(Runnable release) {
+            return chunks.releasing(release);
         }
 
         /** Whether reading has started. */

@@ -62,6 +62,8 @@ public final class SubscriptionRunner {
     private volatile boolean isComplete;
 
     private boolean mustRetry;
+
+    private boolean hasReadPermit;
     private boolean hasEnded;
 
     /**
@@ -358,7 +360,8 @@ public final class SubscriptionRunner {
         }
         Rejection rejection;
         fetches.catchUpReads().acquireUninterruptibly();
-        try {
+        hasReadPermit = true;
+        try (var _ = catchUpReader.releasing(this::releaseReadPermit)) {
             switch (catchUpReader.covering(
                     cursor.partition(), cursor.position(), fetches.limits().fetchBytes())) {
                 case CallResult.Success<FetchedChunk>(FetchedChunk chunk) -> {
@@ -374,11 +377,17 @@ public final class SubscriptionRunner {
         } catch (CorruptBatchException e) {
             rejection = Read.corrupt(e);
         } finally {
-            catchUpReader.close();
-            fetches.catchUpReads().release();
+            releaseReadPermit();
         }
         onRejected(cursor, rejection);
         return false;
+    }
+
+    private void releaseReadPermit() {
+        if (hasReadPermit) {
+            hasReadPermit = false;
+            fetches.catchUpReads().release();
+        }
     }
 
     private void onRejected(Cursor cursor, Rejection rejection) throws IOException {

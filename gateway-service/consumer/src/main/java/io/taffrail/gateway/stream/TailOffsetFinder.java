@@ -5,6 +5,7 @@ import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.concurrent.CompletableFuture;
@@ -50,8 +51,8 @@ final class TailOffsetFinder {
         return CompletableFuture.supplyAsync(
                 () -> {
                     reads.acquireUninterruptibly();
-                    try {
-                        return count(log, count);
+                    try (var large = new LargeBatchMemory()) {
+                        return count(log, count, large);
                     } finally {
                         reads.release();
                     }
@@ -59,13 +60,13 @@ final class TailOffsetFinder {
                 THREADS);
     }
 
-    private CallResult<Long> count(Log log, int count) {
+    private CallResult<Long> count(Log log, int count, LargeBatchMemory large) {
         int missing = count;
         long bytesLeft = BYTES_MAX;
         long to = log.endOffset();
         long from = Math.max(log.startOffset(), to - count);
         while (missing > 0 && from < to) {
-            switch (read(log.partition(), from, to)) {
+            switch (read(log.partition(), from, to, large)) {
                 case CallResult.Failure<Part>(Rejection rejected) -> {
                     return CallResult.failure(rejected);
                 }
@@ -92,12 +93,20 @@ final class TailOffsetFinder {
     /** The offsets of the records in a part of the log. */
     private record Part(long[] offsets, long bytes) {}
 
-    private CallResult<Part> read(TopicPartition partition, long from, long to) {
+    private CallResult<Part> read(
+            TopicPartition partition, long from, long to, LargeBatchMemory large) {
         LongStream.Builder offsets = LongStream.builder();
         long bytes = 0;
-        var cursor = new ReadCursor(reader, partition, from).knowingEnd(to).skippingDeleted();
-        while (cursor.position() < to) {
-            Read read = cursor.next(FETCH_BYTES);
+        for (long next = from; next < to; ) {
+            long at = next;
+            Read read =
+                    large.fetch(
+                            () ->
+                                    new ReadCursor(reader, partition, at)
+                                            .knowingEnd(to)
+                                            .skippingDeleted()
+                                            .next(FETCH_BYTES),
+                            Read::sizeBytes);
             if (!(read instanceof Read.Records records)) {
                 // Out of range: the log was truncated meanwhile.
                 return read instanceof Read.Failure failure && !(read instanceof Read.OutOfRange)
@@ -114,7 +123,8 @@ final class TailOffsetFinder {
             } catch (CorruptBatchException e) {
                 return CallResult.failure(Read.corrupt(e));
             }
-            bytes += records.fetched().batches().remaining();
+            bytes += records.sizeBytes();
+            next = records.nextOffset();
         }
         return CallResult.of(new Part(offsets.build().toArray(), bytes));
     }

@@ -4,10 +4,12 @@ import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Scheduler;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +60,19 @@ final class TableFeed {
         }
         return new ReadCursor(reader, partition, table.partition(partition).position())
                 .read(maxBytes, maxWaitMs)
-                .thenAcceptAsync(read -> onRead(partition, read, failures), scheduler)
+                // Every partition's poll can return a large batch at once, so those wait for their
+                // turns.
+                .thenApply(read ->
+                        Optional.of(read)
+                                .filter(_ ->
+                                        maxWaitMs == 0
+                                                || !LargeBatchMemory.isLarge(read.sizeBytes())))
+                .thenAcceptAsync(
+                        kept ->
+                                kept.ifPresentOrElse(
+                                        read -> onRead(partition, read, failures),
+                                        () -> catchUp(partition, 0)),
+                        scheduler)
                 .exceptionally(e -> {
                     LOG.error("cannot read {} into its table", partition, e);
                     table.fail(new Rejection(ErrorCode.UNKNOWN_SERVER_ERROR, e.toString()));

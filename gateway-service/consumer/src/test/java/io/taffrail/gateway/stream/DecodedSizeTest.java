@@ -8,6 +8,7 @@ import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -135,6 +136,32 @@ class DecodedSizeTest {
         assertThat(fetch.ring().startOffset()).isZero();
         assertThat(fetch.ring().serves(0)).isFalse();
         assertThat(kept).hasValue(0);
+        fetch.stop();
+    }
+
+    @Test
+    void aLiveReaderWaitsForTheMemoryOfALargeBatch() {
+        var limits = new FeedLimits(MB, 1_000, MB, 100_000);
+        var fetch =
+                new SharedFetch(
+                        LOGS,
+                        cluster,
+                        KnownSchemas.NONE,
+                        limits,
+                        () -> 1,
+                        new AtomicLong(),
+                        new EncodingMemory(limits));
+        fetch.start();
+        await().until(() -> fetch.ring().endOffset() == 0);
+
+        try (var other = new LargeBatchMemory()) {
+            other.fetch(() -> Runtime.getRuntime().maxMemory(), Long::longValue);
+            write(Compression.NONE, 1, "i".repeat(3 * MB));
+            await().until(() -> LargeBatchMemory.usage().waitingCount() == 1);
+            assertThat(fetch.ring().endOffset()).isZero();
+        }
+
+        await().until(() -> fetch.ring().endOffset() == 1);
         fetch.stop();
     }
 

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.memory;
 
 import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.PoolUsage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -23,6 +24,7 @@ public final class LargeBatchMemory implements AutoCloseable {
     private final MemoryBudget budget;
     private @Nullable ReservedMemory reserved;
     private long droppedBytes;
+    private Runnable beforeWait = () -> {};
 
     public LargeBatchMemory() {
         this(OF_PROCESS);
@@ -30,6 +32,18 @@ public final class LargeBatchMemory implements AutoCloseable {
 
     LargeBatchMemory(MemoryBudget budget) {
         this.budget = budget;
+    }
+
+    /**
+     * @param release frees what readers of ordinary batches need, before each wait
+     */
+    public LargeBatchMemory releasing(Runnable release) {
+        beforeWait = release;
+        return this;
+    }
+
+    public static PoolUsage usage() {
+        return OF_PROCESS;
     }
 
     public static boolean isLarge(long bytes) {
@@ -51,6 +65,7 @@ public final class LargeBatchMemory implements AutoCloseable {
             if (kept != null) {
                 return kept;
             }
+            beforeWait.run();
             reserved = awaitRoom();
         }
     }

@@ -20,9 +20,12 @@ class LargeBatchMemoryTest {
     @Test
     void aBatchWithoutRoomIsDroppedAndFetchedAgain() {
         fetch(first, 20 * MB);
+        ReservedMemory ordinary = new MemoryBudget(8 * MB, 0, 0, 0).tryTake(MB);
+        second.releasing(ordinary::close);
 
         var waiting = CompletableFuture.supplyAsync(() -> fetch(second, 15 * MB));
         await().until(() -> budget.waitingCount() == 1);
+        assertThat(ordinary.bytes()).as("left to other readers").isZero();
         first.close();
 
         assertThat(waiting.join()).isEqualTo(15 * MB);

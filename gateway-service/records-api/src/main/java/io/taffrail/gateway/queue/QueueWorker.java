@@ -172,7 +172,7 @@ public final class QueueWorker {
         List<String> undelivered = List.of();
         try (ReservedMemory heap =
                         services.memory().reading().takeInProgress(FETCH_BYTES + JSON_BYTES);
-                var large = new LargeBatchMemory()) {
+                var large = new LargeBatchMemory().releasing(heap::close)) {
             var requestedMs = new AtomicLong();
             CallResult<Received> response =
                     receiveWithin(

@@ -79,7 +79,7 @@ final class DeliverySource {
                             .formatted(StateTopics.SCHEMAS));
         }
         try (ReservedMemory heap = services.memory().reading().takeInProgress(FETCH_BYTES);
-                var large = new LargeBatchMemory()) {
+                var large = new LargeBatchMemory().releasing(heap::close)) {
             var lockedMs = new AtomicLong();
             missingBytes = 0;
             return QueueWorker.receiveWithin(

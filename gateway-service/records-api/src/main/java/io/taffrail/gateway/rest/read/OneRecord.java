@@ -82,7 +82,7 @@ final class OneRecord {
             boolean isReserved)
             throws InterruptedException {
         try (ReservedMemory heap = memory.reading().takeInProgress(HEAP_BYTES);
-                var large = new LargeBatchMemory()) {
+                var large = new LargeBatchMemory().releasing(heap::close)) {
             Read read =
                     large.fetch(
                             () ->

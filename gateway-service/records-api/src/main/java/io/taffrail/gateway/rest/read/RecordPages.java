@@ -294,10 +294,10 @@ final class RecordPages {
     /** Reads to the end of the page and discards the records. */
     private ResumeToken endOf(Reading reading) throws InterruptedException {
         while (!reading.isEnded()) {
-            try (ReservedMemory _ =
+            try (ReservedMemory heap =
                             memory.reading()
                                     .takeInProgress(HEAP_PER_FETCHED_BYTE * (long) FETCH_BYTES);
-                    reading) {
+                    var _ = reading.releasing(heap::close)) {
                 orProblem(reading.read(FETCH_BYTES));
             }
         }
@@ -344,7 +344,7 @@ final class RecordPages {
             throws InterruptedException {
         try (ReservedMemory heap =
                         memory.reading().takeInProgress(HEAP_PER_FETCHED_BYTE * (long) fetchBytes);
-                reading) {
+                var _ = reading.releasing(heap::close)) {
             CallResult<List<Slice>> slices = reading.read(fetchBytes);
             if (slices instanceof CallResult.Failure<List<Slice>>(Rejection why)) {
                 return why;

@@ -128,7 +128,9 @@ final class TimeOrder {
                         memory.reading()
                                 .takeInProgress(
                                         RecordPages.HEAP_PER_FETCHED_BYTE * (long) fetchBytes);
-                var chunks = new ChunkReader(reader.of(query.isolation()), schemas)) {
+                var chunks =
+                        new ChunkReader(reader.of(query.isolation()), schemas)
+                                .releasing(heap::close)) {
             FetchedChunk chunk =
                     orProblem(chunks.read(partition, from, cursor -> cursor.next(fetchBytes)))
                             .orElse(null);

@@ -117,7 +117,7 @@ public final class TableEndpoint {
         Preconditions conditions = Preconditions.of(call);
         Encoding encoding = SubscribeQuery.encoding(call, Framing.LINE);
         try (ReservedMemory heap = memory.reading().takeInProgress(FETCH_BYTES);
-                var large = new LargeBatchMemory()) {
+                var large = new LargeBatchMemory().releasing(heap::close)) {
             TableRecord latest = large.fetch(find, TableEndpoint::fetchedBytes).latest();
             if (latest == null) {
                 throw new ProblemException(key.notFound(topic));
