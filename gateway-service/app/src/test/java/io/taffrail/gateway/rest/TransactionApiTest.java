@@ -63,7 +63,8 @@ class TransactionApiTest {
         assertThat(response.body())
                 .startsWith("{\"results\":[{\"topic\":\"orders\",\"partition\":0,\"offset\":")
                 .contains("{\"topic\":\"stock\",\"partition\":0,\"offset\":")
-                .contains("\"timestamp\":\"2026-11-20T10:00:00.000Z\"}]}");
+                .contains("\"timestamp\":\"2026-11-20T10:00:00.000Z\"}],\"warnings\":[")
+                .contains("is beyond the retention of topic stock");
         assertThat(committed(ORDERS)).extracting(Committed::key).contains("o1");
         assertThat(committed(STOCK)).extracting(Committed::key).contains("s1");
         assertThat(secured.gateway().groups().committed("billing")).containsEntry(ORDERS, 42L);
