@@ -229,6 +229,7 @@ class UnreadRecordsTest {
     void aReportAndADismissalSurviveARestart() throws Exception {
         command("loss", "dismiss", "--group", "billing");
         command("loss", "dismiss", "--group", "mailers");
+        set(ConfigResource.Type.TOPIC, "orders", "retention.groups", "ok-named-afterwards");
         stop();
         start();
         // A new loss shows that the earlier deletions have been examined again.
@@ -302,6 +303,71 @@ class UnreadRecordsTest {
         soon().untilAsserted(() ->
                 assertThat(losses())
                         .containsExactly("Group unnamed lost 6 uncommitted records of held"));
+    }
+
+    @Test
+    @Order(9)
+    void aNamedGroupIsWatchedWithoutACommitOrASubscription() throws Exception {
+        command("loss", "dismiss", "--all");
+        fill(
+                "awaited",
+                Map.of(
+                        "retention.groups",
+                        "absent,moved,ok-done",
+                        "retention.max.ms",
+                        "" + 7 * DAY_MS));
+        commit("ok-done", "awaited", 100);
+        commit("moved", "awaited", 30);
+        fill("elsewhere", Map.of());
+        try (var moved = consumer("moved")) {
+            moved.subscribe(List.of("elsewhere"));
+            readToTheEnd(moved);
+            soon().untilAsserted(() ->
+                    assertThat(
+                                    problems("unread_at_risk")
+                                            .map(each -> each.path("what").asString())
+                                            .filter(each -> each.endsWith("awaited")))
+                            .containsExactlyInAnyOrder(
+                                    "Group absent is about to lose records of awaited",
+                                    "Group moved is about to lose records of awaited"));
+        }
+        set(ConfigResource.Type.TOPIC, "awaited", "retention.max.ms", "1");
+        expire("awaited", 100);
+        soon().untilAsserted(() ->
+                assertThat(losses())
+                        .containsExactlyInAnyOrder(
+                                "Group absent lost 100 uncommitted records of awaited",
+                                "Group moved lost 70 uncommitted records of awaited"));
+    }
+
+    @Test
+    @Order(10)
+    void aShortRetentionWithAutomaticCommitsIsNoLoss() throws Exception {
+        command("loss", "dismiss", "--all");
+        create("brief", Map.of("retention.ms", "3000"));
+        var partition = new TopicPartition("brief", 0);
+        commit("ok-automatic", "brief", 0);
+        commit("stopped", "brief", 0);
+        try (var producer = producer(Map.of());
+                var live =
+                        new KafkaConsumer<>(
+                                Map.of(
+                                        "bootstrap.servers",
+                                        node.bootstrapServers(),
+                                        "group.id",
+                                        "ok-automatic"),
+                                new StringDeserializer(),
+                                new StringDeserializer())) {
+            live.subscribe(List.of("brief"));
+            soon().until(() ->
+                    live.poll(Duration.ofMillis(100)).isEmpty()
+                            && live.assignment().contains(partition));
+            send(producer, "brief", 100, 0);
+            readToTheEnd(live);
+            awaitOffset("brief", OffsetSpec.earliest(), 100);
+            soon().until(() -> !losses().isEmpty());
+        }
+        assertThat(losses()).containsExactly("Group stopped lost 100 uncommitted records of brief");
     }
 
     private static ConditionFactory soon() {

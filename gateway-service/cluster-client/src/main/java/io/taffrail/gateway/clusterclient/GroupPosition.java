@@ -22,6 +22,13 @@ public record GroupPosition(
      */
     public record Stay(long offset, long sinceMs, long untilMs, long membersSinceMs) {}
 
+    /** The position of a group that has not committed, and needs the records from that offset. */
+    public static GroupPosition assumed(
+            String group, TopicPartition partition, long offset, long membersSinceMs) {
+        return new GroupPosition(
+                group, partition, List.of(new Stay(offset, 0, NEVER, membersSinceMs)), NEVER);
+    }
+
     public Stay current() {
         return stays.getLast();
     }

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.clusterclient;
 
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -18,8 +19,12 @@ public interface LocalPositions {
     /** A committed offset that has expired. */
     record Expired(String group, UUID topicId, int partition, long offset, long timeMs) {}
 
-    /** Omits the topics to which a group's members no longer subscribe. */
+    /** Omits the topics to which a group's members no longer subscribe, unless they name it. */
     CompletableFuture<Survey<GroupPosition>> positions(Set<TopicPartition> partitions);
+
+    /** A position at offset 0 for each partition in which the group has no offset or queue. */
+    CompletableFuture<CallResult<List<GroupPosition>>> missing(
+            String group, List<TopicImage> topics);
 
     CompletableFuture<Survey<Queue>> queues();
 

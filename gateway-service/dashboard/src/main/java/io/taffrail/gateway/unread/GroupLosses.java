@@ -32,12 +32,14 @@ final class GroupLosses {
     private record Deletion(UUID topicId, int partition, long endOffset) {}
 
     private final UnreadSources sources;
+    private final AssumedPositions assumed;
     private final LossOutbox outbox;
     private final SequencedMap<Deletion, ExpiredRange> pending = new LinkedHashMap<>();
     private final List<Expired> expired = new ArrayList<>();
 
-    GroupLosses(UnreadSources sources, LossOutbox outbox) {
+    GroupLosses(UnreadSources sources, AssumedPositions assumed, LossOutbox outbox) {
         this.sources = sources;
+        this.assumed = assumed;
         this.outbox = outbox;
     }
 
@@ -74,13 +76,11 @@ final class GroupLosses {
 
     private void checkDeletions(MetadataImage image) {
         var survey =
-                sources.positions()
-                        .positions(
-                                pending.keySet().stream()
-                                        .map(each ->
-                                                partitionOf(image, each.topicId, each.partition))
-                                        .collect(Collectors.toSet()))
-                        .join();
+                assumed.withCommitted(
+                        image,
+                        pending.keySet().stream()
+                                .map(each -> partitionOf(image, each.topicId, each.partition))
+                                .collect(Collectors.toSet()));
         var byPartition =
                 survey.items().stream().collect(Collectors.groupingBy(GroupPosition::partition));
         pending.entrySet()

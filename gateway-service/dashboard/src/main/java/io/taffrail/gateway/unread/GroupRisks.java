@@ -25,13 +25,15 @@ import java.util.stream.Stream;
  */
 final class GroupRisks {
     private final UnreadSources sources;
+    private final AssumedPositions assumed;
     private final LogGrowth growth;
     private final Map<String, Standing> standings = new HashMap<>();
     private List<Risk> risks = List.of();
     private int lagging;
 
-    GroupRisks(UnreadSources sources, LogGrowth growth) {
+    GroupRisks(UnreadSources sources, AssumedPositions assumed, LogGrowth growth) {
         this.sources = sources;
+        this.assumed = assumed;
         this.growth = growth;
     }
 
@@ -45,7 +47,7 @@ final class GroupRisks {
     }
 
     void check(RiskRules rules) {
-        LagRounds.Measured measured = sources.measured().get();
+        LagRounds.Measured measured = assumed.addTo(sources.measured().get());
         Set<TopicPartition> partitions = new HashSet<>();
         standings.keySet().retainAll(measured.groups().keySet());
         measured.groups()
@@ -61,7 +63,7 @@ final class GroupRisks {
         LocalPositions.Survey<GroupPosition> survey =
                 partitions.isEmpty() && risks.isEmpty()
                         ? new LocalPositions.Survey<>(List.of(), true)
-                        : sources.positions().positions(partitions).join();
+                        : assumed.withCommitted(rules.image(), partitions);
         lagging = survey.items().size();
         List<Risk> found = new ArrayList<>();
         survey.items().stream()

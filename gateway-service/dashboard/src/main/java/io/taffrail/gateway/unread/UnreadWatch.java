@@ -27,6 +27,7 @@ public final class UnreadWatch {
     private final UnreadSources sources;
     private final ExpiryFeed feed;
     private final LossOutbox outbox;
+    private final AssumedPositions assumed;
     private final GroupLosses losses;
     private final RecentDeletions deletions = new RecentDeletions();
     private final LogGrowth growth;
@@ -41,9 +42,10 @@ public final class UnreadWatch {
         this.sources = sources;
         feed = new ExpiryFeed(sources.brokers());
         outbox = new LossOutbox(sources.operations());
-        losses = new GroupLosses(sources, outbox);
+        assumed = new AssumedPositions(nodeId, sources);
+        losses = new GroupLosses(sources, assumed, outbox);
         growth = new LogGrowth(sources);
-        groups = new GroupRisks(sources, growth);
+        groups = new GroupRisks(sources, assumed, growth);
         queues = new QueueRisks(sources, growth, deletions, outbox);
     }
 
@@ -94,6 +96,7 @@ public final class UnreadWatch {
         var rules = new RiskRules(image, EffectiveConfigs.ofCluster(image), nowMs);
         deletions.forgetDeletedTopics(image);
         growth.refresh(image);
+        assumed.refresh(image);
         groups.check(rules);
         queues.check(rules);
         List<Risk> risks =

@@ -4,9 +4,11 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.GroupPosition;
 import io.taffrail.gateway.clusterclient.LocalPositions;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.coordinator.group.DirectoryRequest.FindMissingPositions;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyPositions;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyQueues;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -52,6 +54,12 @@ final class CoordinatedPositions implements LocalPositions {
     @Override
     public CompletableFuture<Survey<LocalPositions.Queue>> queues() {
         return survey(new SurveyQueues());
+    }
+
+    @Override
+    public CompletableFuture<CallResult<List<GroupPosition>>> missing(
+            String group, List<TopicImage> topics) {
+        return coordinator.route(new FindMissingPositions(group, topics));
     }
 
     private <T> CompletableFuture<Survey<T>> survey(GroupRequest<List<T>> request) {

@@ -4,6 +4,7 @@ import io.taffrail.gateway.clusterclient.GroupPosition;
 import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
 import io.taffrail.gateway.clusterclient.LocalPositions;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.List;
 import java.util.Set;
@@ -52,6 +53,10 @@ public sealed interface DirectoryRequest<R> extends GroupRequest<R> {
             return "";
         }
     }
+
+    /** Returns the partitions of these topics in which the group has no offset or queue. */
+    record FindMissingPositions(String groupId, List<TopicImage> topics)
+            implements DirectoryRequest<List<GroupPosition>> {}
 
     /** Returns the topics of all share groups. */
     record SurveyQueues() implements DirectoryRequest<List<LocalPositions.Queue>> {

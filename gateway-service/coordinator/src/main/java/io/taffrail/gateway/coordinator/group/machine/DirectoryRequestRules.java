@@ -6,6 +6,7 @@ import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.DeleteGroup;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Deleted;
+import io.taffrail.gateway.coordinator.group.DirectoryRequest.FindMissingPositions;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Listed;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyGroups;
@@ -50,7 +51,14 @@ final class DirectoryRequestRules {
             case SurveyPositions survey ->
                     turn.succeed(
                             call.replyTo(survey),
-                            history.positions(survey.topics(), survey.partitions(), turn.nowMs()));
+                            history.positions(
+                                    survey.topics(),
+                                    survey.partitions(),
+                                    turn.image(),
+                                    turn.nowMs()));
+            case FindMissingPositions find ->
+                    turn.succeed(
+                            call.replyTo(find), history.missing(find.groupId(), find.topics()));
             case SurveyQueues survey ->
                     turn.succeed(call.replyTo(survey), GroupSurvey.queues(groups));
             case DeleteGroup delete -> delete(delete, call.replyTo(delete), turn);

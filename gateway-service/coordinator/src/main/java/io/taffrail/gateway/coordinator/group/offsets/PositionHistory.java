@@ -7,6 +7,10 @@ import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.Groups;
+import io.taffrail.gateway.coordinator.group.share.ShareGroup;
+import io.taffrail.kernel.config.RetentionHold;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The offsets that recent commits have replaced. They show where a group was when retention deleted
@@ -63,18 +68,44 @@ public final class PositionHistory {
     }
 
     private static Stay stay(Group group, CommittedOffset offset, long untilMs) {
-        GroupMembership membership = group.membership();
         return new Stay(
                 offset.offset(),
                 offset.commitTimestampMs(),
                 untilMs,
-                membership != null && membership.hasMembers()
-                        ? membership.recentRebalances().lastMs()
-                        : GroupPosition.NEVER);
+                membersSinceMs(group.membership()));
+    }
+
+    private static long membersSinceMs(@Nullable GroupMembership membership) {
+        return membership != null && membership.hasMembers()
+                ? membership.recentRebalances().lastMs()
+                : GroupPosition.NEVER;
+    }
+
+    /** A position at offset 0 for each partition in which the group has no offset or queue. */
+    public List<GroupPosition> missing(String groupId, List<TopicImage> topics) {
+        Group group = groups.find(groupId);
+        GroupMembership membership = group == null ? null : group.membership();
+        List<GroupPosition> found = new ArrayList<>();
+        for (TopicImage topic : topics) {
+            if (membership instanceof ShareGroup share && share.topicIds().contains(topic.id())) {
+                continue;
+            }
+            for (int number = 0; number < topic.partitions().size(); number++) {
+                if (group == null || group.offsets().get(topic.name(), number) == null) {
+                    found.add(
+                            GroupPosition.assumed(
+                                    groupId,
+                                    new TopicPartition(topic.name(), number),
+                                    0,
+                                    membersSinceMs(membership)));
+                }
+            }
+        }
+        return found;
     }
 
     public List<GroupPosition> positions(
-            Set<String> topics, Set<TopicPartition> partitions, long nowMs) {
+            Set<String> topics, Set<TopicPartition> partitions, MetadataImage image, long nowMs) {
         Map<Key, List<Stay>> earlier = new HashMap<>();
         for (Replaced each : newestLast) {
             if (nowMs - each.stay.untilMs() < KEPT_MS && partitions.contains(each.key.partition)) {
@@ -86,7 +117,8 @@ public final class PositionHistory {
         for (Group group : groups.all()) {
             for (TopicPartition partition :
                     GroupOffsets.partitions(
-                            group, topic -> topics.contains(topic) && mayRead(group, topic))) {
+                            group,
+                            topic -> topics.contains(topic) && mayRead(group, topic, image))) {
                 CommittedOffset offset =
                         group.offsets().get(partition.topic(), partition.partition());
                 if (offset != null && partitions.contains(partition)) {
@@ -104,8 +136,11 @@ public final class PositionHistory {
         return found;
     }
 
-    private static boolean mayRead(Group group, String topic) {
+    private static boolean mayRead(Group group, String topic, MetadataImage image) {
         GroupMembership membership = group.membership();
-        return membership == null || !membership.hasMembers() || membership.isSubscribedTo(topic);
+        return membership == null
+                || !membership.hasMembers()
+                || membership.isSubscribedTo(topic)
+                || RetentionHold.names(image, topic, group.id());
     }
 }
