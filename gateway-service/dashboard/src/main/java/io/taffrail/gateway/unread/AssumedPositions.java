@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +38,17 @@ final class AssumedPositions {
                     topic == null ? null : topic.id(),
                     position.partition().partition());
         }
+
+        boolean isNamed(MetadataImage image) {
+            return topicId != null
+                    && image.topic(topicId) instanceof TopicImage topic
+                    && RetentionHold.names(image, topic.name(), group);
+        }
     }
 
     private final int nodeId;
     private final UnreadSources sources;
-    private Map<Key, GroupPosition> positions = Map.of();
+    private Map<Key, Long> startOffsets = Map.of();
     private Map<String, List<Lag>> lags = Map.of();
 
     AssumedPositions(int nodeId, UnreadSources sources) {
@@ -49,41 +57,39 @@ final class AssumedPositions {
     }
 
     void refresh(MetadataImage image) {
-        List<GroupPosition> missing = missing(image);
+        Survey<GroupPosition> missing = missing(image, _ -> true);
         Map<String, Map<TopicPartition, Long>> offsets = new HashMap<>();
-        missing.forEach(each ->
-                offsets.computeIfAbsent(each.group(), _ -> new HashMap<>())
-                        .put(each.partition(), 0L));
+        missing.items()
+                .forEach(each ->
+                        offsets.computeIfAbsent(each.group(), _ -> new HashMap<>())
+                                .put(each.partition(), 0L));
         List<GroupProgress> groups = new ArrayList<>();
         offsets.forEach(
                 (group, ofGroup) -> groups.add(new GroupProgress(group, ofGroup, Set.of())));
         var round = sources.lags().of(groups, List.of(), READS_MAX).join();
-        Map<Key, GroupPosition> next = new HashMap<>();
-        for (GroupPosition each : missing) {
+        // The groups of a coordinator that is loading keep their positions.
+        Map<Key, Long> next = new HashMap<>(missing.isComplete() ? Map.of() : startOffsets);
+        next.keySet().removeIf(key -> !key.isNamed(image));
+        for (GroupPosition each : missing.items()) {
             Key key = Key.of(image, each);
-            Long offset = round.bounds().start(each.partition());
-            if (positions.get(key) instanceof GroupPosition known) {
-                offset = known.current().offset();
-            }
+            Long offset =
+                    startOffsets.containsKey(key)
+                            ? startOffsets.get(key)
+                            : round.bounds().start(each.partition());
             if (offset != null) {
-                next.put(
-                        key,
-                        GroupPosition.assumed(
-                                each.group(),
-                                each.partition(),
-                                offset,
-                                each.current().membersSinceMs()));
+                next.put(key, offset);
             }
         }
-        positions = next;
+        startOffsets = next;
         lags = round.groups();
     }
 
-    private List<GroupPosition> missing(MetadataImage image) {
+    private Survey<GroupPosition> missing(MetadataImage image, Predicate<String> includesTopic) {
         Map<String, List<TopicImage>> named = new HashMap<>();
         for (TopicImage topic : image.topics()) {
             for (String group : RetentionHold.groupsOf(image, topic.name())) {
-                if (WatchedGroups.includes(image, group, topic)) {
+                if (includesTopic.test(topic.name())
+                        && WatchedGroups.includes(image, group, topic)) {
                     named.computeIfAbsent(group, _ -> new ArrayList<>()).add(topic);
                 }
             }
@@ -100,7 +106,9 @@ final class AssumedPositions {
             }
         });
         responses.forEach(each -> each.join().accept(missing::addAll, _ -> {}));
-        return missing;
+        return new Survey<>(
+                missing,
+                responses.stream().allMatch(each -> each.join() instanceof CallResult.Success<?>));
     }
 
     private boolean isFirstGateway(MetadataImage image) {
@@ -117,20 +125,28 @@ final class AssumedPositions {
     /** The committed positions in these partitions, and the assumed ones that still apply. */
     Survey<GroupPosition> withCommitted(MetadataImage image, Set<TopicPartition> partitions) {
         Survey<GroupPosition> committed = sources.positions().positions(partitions).join();
-        if (positions.isEmpty() || !committed.isComplete()) {
+        if (startOffsets.isEmpty() || !committed.isComplete()) {
             return committed;
         }
-        Map<Key, GroupPosition> assumed = new HashMap<>(positions);
+        // Since the last refresh, a group can have become a queue or moved to another gateway.
+        Set<String> topics =
+                partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+        Survey<GroupPosition> missing = missing(image, topics::contains);
+        Map<Key, Long> assumed = new HashMap<>(startOffsets);
         committed.items().forEach(each -> assumed.remove(Key.of(image, each)));
         List<GroupPosition> all = new ArrayList<>(committed.items());
-        assumed.forEach((key, each) -> {
+        for (GroupPosition each : missing.items()) {
             if (partitions.contains(each.partition())
-                    && key.equals(Key.of(image, each))
-                    && RetentionHold.names(image, each.partition().topic(), each.group())) {
-                all.add(each);
+                    && assumed.remove(Key.of(image, each)) instanceof Long offset) {
+                all.add(
+                        GroupPosition.assumed(
+                                each.group(),
+                                each.partition(),
+                                offset,
+                                each.current().membersSinceMs()));
             }
-        });
-        return new Survey<>(all, true);
+        }
+        return new Survey<>(all, missing.isComplete());
     }
 
     /** The measurement with the lags of the assumed positions. */
