@@ -24,10 +24,11 @@ consumer.assign([TopicPartition(topic, 0, 0)])
 assert consumer.poll(30).value() == b"plain"
 producer.abort_transaction(30)
 
-for _ in range(2):
+for _ in range(5):
     try:
         producer.begin_transaction()
         producer.produce(topic, "next")
+        producer.send_offsets_to_transaction([TopicPartition(topic, 0, 2)], consumer.consumer_group_metadata(), 30)
         producer.commit_transaction(30)
         break
     except KafkaException as error:

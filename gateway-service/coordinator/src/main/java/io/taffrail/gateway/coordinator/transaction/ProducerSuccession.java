@@ -127,9 +127,12 @@ sealed interface ProducerSuccession {
 
     /** No error of AddOffsetsToTxn makes librdkafka request an epoch, so it could retry forever. */
     private static boolean isStuck(Add add, Transaction known, long nowMs) {
-        return nowMs - known.updatedMs() >= known.timeoutMs()
-                && add.partitions().stream()
-                        .anyMatch(each -> each.topic().equals(CoordinatedTopics.CONSUMER_OFFSETS));
+        return nowMs - known.updatedMs() >= known.timeoutMs() && isOfOffsets(add);
+    }
+
+    static boolean isOfOffsets(Add add) {
+        return add.partitions().stream()
+                .anyMatch(each -> each.topic().equals(CoordinatedTopics.CONSUMER_OFFSETS));
     }
 
     static Rejection fenced(TransactionRequest<?> request, ProducerIdentity producer) {
