@@ -171,6 +171,11 @@ public enum LanePurpose {
         return index < lanes.length ? lanes[index] : new Lane(this, index);
     }
 
+    /** A lane that {@link #laneOf} never returns. */
+    public Lane separateLane() {
+        return lane(lanes.length);
+    }
+
     /** The same lane for equal hash codes. */
     public Lane laneOf(int hash) {
         return lanes[Math.floorMod(hash, lanes.length)];

@@ -11,6 +11,7 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 
 /**
@@ -51,10 +52,12 @@ final class TailOffsetFinder {
         return CompletableFuture.supplyAsync(
                 () -> {
                     reads.acquireUninterruptibly();
-                    try (var large = new LargeBatchMemory()) {
+                    var hasPermit = new AtomicBoolean(true);
+                    Runnable release = () -> reads.release(hasPermit.getAndSet(false) ? 1 : 0);
+                    try (var large = new LargeBatchMemory().releasing(release)) {
                         return count(log, count, large);
                     } finally {
-                        reads.release();
+                        release.run();
                     }
                 },
                 THREADS);

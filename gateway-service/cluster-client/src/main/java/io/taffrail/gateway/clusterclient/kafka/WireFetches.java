@@ -32,7 +32,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Sends Fetch requests to partition leaders. A broker responds in order, so small reads, large
- * reads, reads from its disk and the long polls of each isolation level have separate connections.
+ * reads, reads from its disk, topics with large batches and the long polls of each isolation level
+ * have separate connections.
  */
 final class WireFetches {
 
@@ -154,7 +155,10 @@ final class WireFetches {
                                         : FetchModes.MIN_BYTES_CACHED_ONLY)
                         .setMaxBytes(poll.maxBytes())
                         .setTopics(List.of(topic));
-        Lane lane = purpose.laneOf(poll.partition().hashCode());
+        Lane lane =
+                leaders.hasLargeBatches(poll.partition().topic())
+                        ? purpose.separateLane()
+                        : purpose.laneOf(poll.partition().hashCode());
         return send(
                         poll.leader().duty(),
                         poll.leader().address(),
