@@ -51,14 +51,17 @@ class DestructiveOperationsTest {
     private static final String V3 = "/v3/clusters/{cluster}/";
     private static final String STALE = "0000000000000000";
 
-    /** Writes that only add data, or that affect only the caller's own session or consumer. */
+    /**
+     * Writes that only add data, or that affect only the caller's own session or consumer. A
+     * dismissed report stays in the history.
+     */
     private static final Pattern HARMLESS_ROUTES =
             Pattern.compile(
-                    "POST /topics/(?!.*/rotate).*|PUT /topics/.*/table/.*|POST /(tokens|transactions|inbound/.*)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|connectors|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
+                    "POST /topics/(?!.*/rotate).*|PUT /topics/.*/table/.*|POST /(tokens|transactions|inbound/.*)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|connectors|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|losses:dismiss|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
-                    ".* (list|describe|get|check|infer|plugins|export)|topic create|backup (create|verify)|restore|mirror (run|status|verify)|queue redrive|webhook (test|attempts|skip)|inbound results|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
+                    ".* (list|describe|get|check|infer|plugins|export)|topic create|backup (create|verify)|restore|mirror (run|status|verify)|queue redrive|loss dismiss|webhook (test|attempts|skip)|inbound results|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
 
     /** They need several nodes. The gateway's MultiNodePlansTest runs them. */
     private static final Set<String> MULTI_NODE_ROUTES =
