@@ -272,6 +272,15 @@ final class FollowerAppends {
             return;
         }
         log.truncateTo(offset, clock.nowMs());
+        if (log.config().tier() != null
+                && offset == view.logStartOffset()
+                && offset < view.endOffset()
+                && log.view().firstOpenTransactionOffset() >= 0) {
+            // Neither its records nor its marker are left, and the leader may not know the
+            // transaction.
+            restartAt(log, offset);
+            return;
+        }
         if (log.view().endOffset() < Math.min(offset, highWatermark)) {
             // The truncation found damage, so this replica must not remain eligible for election.
             var unused = committed.mayDropDamaged();
