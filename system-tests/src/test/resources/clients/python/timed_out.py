@@ -5,7 +5,7 @@ Arguments: the address of a node, and a topic.
 
 import sys
 
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import Consumer, Producer, TopicPartition
 
 address, topic = sys.argv[1:]
 client = {"bootstrap.servers": address}
@@ -24,15 +24,9 @@ consumer.assign([TopicPartition(topic, 0, 0)])
 assert consumer.poll(30).value() == b"plain"
 producer.abort_transaction(30)
 
-for _ in range(5):
-    try:
-        producer.begin_transaction()
-        producer.produce(topic, "next")
-        producer.send_offsets_to_transaction([TopicPartition(topic, 0, 2)], consumer.consumer_group_metadata(), 30)
-        producer.commit_transaction(30)
-        break
-    except KafkaException as error:
-        assert error.args[0].txn_requires_abort(), error
-        producer.abort_transaction(30)
+producer.begin_transaction()
+producer.produce(topic, "next")
+producer.send_offsets_to_transaction([TopicPartition(topic, 0, 2)], consumer.consumer_group_metadata(), 30)
+producer.commit_transaction(30)
 assert consumer.poll(30).value() == b"next"
 consumer.close()

@@ -5,7 +5,6 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Add;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.protocol.wire.AbortTarget;
 import org.jspecify.annotations.Nullable;
 
@@ -113,26 +112,14 @@ sealed interface ProducerSuccession {
     }
 
     /** As {@link #validate}, but a producer with an unclaimed epoch is told to request it. */
-    static @Nullable Rejection validateAdd(Add add, @Nullable Transaction known, long nowMs) {
-        if (known == null
-                || !known.hasUnclaimedEpochFor(add.producer())
-                || isStuck(add, known, nowMs)) {
+    static @Nullable Rejection validateAdd(Add add, @Nullable Transaction known) {
+        if (known == null || !known.hasUnclaimedEpochFor(add.producer())) {
             return validate(add, add.producer(), known);
         }
         return new Rejection(
                 ErrorCode.INVALID_PRODUCER_ID_MAPPING,
                 "epoch %d of transactional id %s ended when its transaction timed out: abort, and repeat the transaction in a new epoch"
                         .formatted(add.producer().epoch(), add.transactionalId()));
-    }
-
-    /** No error of AddOffsetsToTxn makes librdkafka request an epoch, so it could retry forever. */
-    private static boolean isStuck(Add add, Transaction known, long nowMs) {
-        return nowMs - known.updatedMs() >= known.timeoutMs() && isOfOffsets(add);
-    }
-
-    static boolean isOfOffsets(Add add) {
-        return add.partitions().stream()
-                .anyMatch(each -> each.topic().equals(CoordinatedTopics.CONSUMER_OFFSETS));
     }
 
     static Rejection fenced(TransactionRequest<?> request, ProducerIdentity producer) {

@@ -25,11 +25,9 @@ import io.taffrail.gateway.coordinator.transaction.TransactionTimer.Slow;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +46,6 @@ public final class TransactionMachine
     private final Supplier<TransactionSettings> settings;
     private final Map<String, Transaction> transactions = new TreeMap<>();
     private final EndingTransactions endings = new EndingTransactions();
-
-    /** The transactional ids for which {@link #defersRejection} awaits a retry. */
-    private final Set<String> deferred = new HashSet<>();
 
     public TransactionMachine(Supplier<TransactionSettings> settings) {
         this.settings = settings;
@@ -140,11 +135,7 @@ public final class TransactionMachine
             @Nullable Transaction known,
             Reply<Done> reply,
             Turn<TransactionWritten> turn) {
-        if (known != null && defersRejection(add, known)) {
-            turn.reject(reply, concurrent(add.transactionalId()));
-            return;
-        }
-        Rejection rejection = ProducerSuccession.validateAdd(add, known, turn.nowMs());
+        Rejection rejection = ProducerSuccession.validateAdd(add, known);
         if (known == null || rejection != null) {
             turn.reject(reply, Objects.requireNonNull(rejection));
             return;
@@ -164,17 +155,6 @@ public final class TransactionMachine
             }
         }
         turn.respondIfCurrent(reply, CallResult.of(Done.DONE));
-    }
-
-    /**
-     * librdkafka claims an epoch only if the rejection of its partitions comes first, but it adds
-     * them after the offsets. Those are therefore rejected at their second attempt.
-     */
-    private boolean defersRejection(Add add, Transaction known) {
-        return known.hasUnclaimedEpochFor(add.producer())
-                && ProducerSuccession.isOfOffsets(add)
-                && !deferred.remove(add.transactionalId())
-                && deferred.add(add.transactionalId());
     }
 
     private static void verify(
@@ -321,7 +301,6 @@ public final class TransactionMachine
 
     @Override
     public void replay(TransactionWritten entry) {
-        deferred.remove(entry.transactionalId());
         if (entry.value() == null) {
             transactions.remove(entry.transactionalId());
         } else {

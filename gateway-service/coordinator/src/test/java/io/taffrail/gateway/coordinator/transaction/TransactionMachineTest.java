@@ -231,16 +231,6 @@ class TransactionMachineTest {
         shard.reload();
         assertThat(endAsBefore(producer, false).value().producer()).as("a retry").isNotNull();
         assertThat(endAsBefore(producer, true).rejection()).isEqualTo(ErrorCode.PRODUCER_FENCED);
-        var offsets = new TopicPartition(CoordinatedTopics.CONSUMER_OFFSETS, 0);
-        assertThat(add(producer, offsets).rejection()).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
-        assertThat(add(producer, offsets).rejection())
-                .isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
-        shard.advance(TIMEOUT_MS);
-        endAsBefore(producer, false);
-        assertThat(add(producer, offsets).rejection()).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
-        assertThat(add(producer, offsets).rejection())
-                .as("it would retry forever")
-                .isEqualTo(ErrorCode.PRODUCER_FENCED);
         assertThat(add(producer, BILLS).rejection())
                 .isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
 
