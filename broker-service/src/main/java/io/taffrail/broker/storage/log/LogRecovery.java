@@ -89,9 +89,8 @@ public final class LogRecovery {
         boolean epochsKnown = listing.loadEpochs();
         Segment first = state.segments.get(0);
         long startOffset = Math.max(start.logStartOffset(), first.baseOffset());
-        // The epochs record the start too. They lag only after a crash during a log reset, or
-        // during
-        // a deletion by an earlier version or on a disk without any space.
+        // The epochs record the start too. They lag only after a crash during a log reset,
+        // or during a deletion by an earlier version.
         boolean isExplained =
                 !start.isClean()
                         && (listing.hadDeleted || first.baseOffset() <= start.logStartOffset());

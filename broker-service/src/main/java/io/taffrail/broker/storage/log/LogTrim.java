@@ -225,6 +225,12 @@ final class LogTrim {
         if (count > 0 && state.config().tier() != null) {
             state.startSnapshot.makeDurable(state, count);
         }
+        if (count > 0 && state.segments.get(count).baseOffset() > state.syncedStartOffset()) {
+            // The full disk still has the old start. Without that file, recovery rebuilds the
+            // epochs instead of reporting the segments as lost. The next sync writes it again.
+            state.disk.delete(state.directory.resolve(LogFiles.LEADER_EPOCHS));
+            state.disk.syncDirectory(state.directory);
+        }
         for (int i = 0; i < count; i++) {
             Segment oldest = state.segments.removeFirst();
             state.unsyncedSealed.remove(oldest);
