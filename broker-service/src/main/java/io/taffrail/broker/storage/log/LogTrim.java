@@ -225,18 +225,13 @@ final class LogTrim {
         if (count > 0 && state.config().tier() != null) {
             state.startSnapshot.makeDurable(state, count);
         }
-        if (count > 0 && state.segments.get(count).baseOffset() > state.syncedStartOffset()) {
-            // The full disk still has the old start. Without that file, recovery rebuilds the
-            // epochs instead of reporting the segments as lost. The next sync writes it again.
-            state.disk.delete(state.directory.resolve(LogFiles.LEADER_EPOCHS));
-            state.disk.syncDirectory(state.directory);
-        }
         for (int i = 0; i < count; i++) {
             Segment oldest = state.segments.removeFirst();
             state.unsyncedSealed.remove(oldest);
             retired.add(oldest, state.config().fileDeleteDelayMs(), expiredMs);
         }
         if (count > 0) {
+            forgetStaleStart();
             state.markDirectoryDirty();
             retired.deleteDue(expiredMs);
             long firstOffset = state.segments.getFirst().baseOffset();
@@ -245,6 +240,19 @@ final class LogTrim {
                     .volume()
                     .deletions()
                     .execute(() -> deleteSnapshotsBefore(firstOffset, generation));
+        }
+    }
+
+    /**
+     * A full disk still has the old start in the epoch checkpoint. Without that file, recovery
+     * rebuilds the epochs instead of reporting the segments as lost. The next sync writes it again.
+     */
+    private void forgetStaleStart() throws IOException {
+        if (state.segments.getFirst().baseOffset() > state.syncedStartOffset()) {
+            // Until the segments are durably renamed, the file hides their deleted records.
+            state.disk.syncDirectory(state.directory);
+            state.disk.delete(state.directory.resolve(LogFiles.LEADER_EPOCHS));
+            state.disk.syncDirectory(state.directory);
         }
     }
 
