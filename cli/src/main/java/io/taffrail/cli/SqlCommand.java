@@ -7,6 +7,7 @@ import io.taffrail.cli.command.Interruption;
 import io.taffrail.cli.command.Seconds;
 import io.taffrail.cli.command.StandardOutput;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Terminal;
 import io.taffrail.cli.schema.ClusterSchemas;
 import io.taffrail.cli.schema.SchemaDecoder;
 import io.taffrail.cli.sql.CsvPrinter;
@@ -50,7 +51,8 @@ final class SqlCommand implements Callable<Integer> {
     private enum Format {
         table,
         json,
-        csv
+        csv,
+        parquet
     }
 
     @Mixin private TargetCluster cluster = new TargetCluster();
@@ -64,7 +66,7 @@ final class SqlCommand implements Callable<Integer> {
 
     @Option(
             names = "--format",
-            paramLabel = "table|json|csv",
+            paramLabel = "table|json|csv|parquet",
             defaultValue = "table",
             description =
                     "The output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
@@ -128,6 +130,10 @@ final class SqlCommand implements Callable<Integer> {
             throw new CommandFailure(
                     "--max-records and --timeout must not be negative. Use 0 for no limit.");
         }
+        if (format == Format.parquet && Terminal.isInteractive()) {
+            throw new CommandFailure(
+                    "Parquet is a binary format. Redirect the output to a file, as in `> orders.parquet`.");
+        }
         long heapBytes = Runtime.getRuntime().maxMemory();
         long memoryBytes =
                 MemoryShare.engineBytes(
@@ -151,14 +157,8 @@ final class SqlCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void runQuery(String query, EngineLimits limits) {
+    private void runQuery(String query, EngineLimits limits) throws IOException {
         PrintStream out = StandardOutput.buffered();
-        ResultPrinter printer =
-                switch (format) {
-                    case table -> new TablePrinter(out);
-                    case json -> new JsonPrinter(out);
-                    case csv -> new CsvPrinter(out, isRaw);
-                };
         var progress = new ReadProgress();
         var topics =
                 new KafkaTopics(
@@ -181,9 +181,17 @@ final class SqlCommand implements Callable<Integer> {
                 CompletableFuture.delayedExecutor(timeoutSeconds, TimeUnit.SECONDS)
                         .execute(this::timeOut);
             }
-            engine.run(query, new AfterProgress(printer, progress));
-            checkTimeout();
-            printer.end();
+            switch (format) {
+                case table -> print(engine, query, new TablePrinter(out), progress);
+                case json -> print(engine, query, new JsonPrinter(out), progress);
+                case csv -> print(engine, query, new CsvPrinter(out, isRaw), progress);
+                case parquet -> {
+                    Path file = limits.spill().resolve("result.parquet");
+                    engine.writeParquet(query, file);
+                    checkTimeout();
+                    Files.copy(file, out);
+                }
+            }
             progress.close();
             engine.notes().forEach(SqlCommand::note);
         } catch (SqlFailure e) {
@@ -194,6 +202,13 @@ final class SqlCommand implements Callable<Integer> {
         } finally {
             out.flush();
         }
+    }
+
+    private void print(
+            SqlEngine engine, String query, ResultPrinter printer, ReadProgress progress) {
+        engine.run(query, new AfterProgress(printer, progress));
+        checkTimeout();
+        printer.end();
     }
 
     private static void note(String line) {

@@ -14,16 +14,17 @@ import org.jspecify.annotations.Nullable;
  * JSON; this restores the values that {@link ResultSink} takes.
  *
  * @param name {@code STRUCT}, {@code UNION}, {@code MAP}, {@code LIST} or the name of a scalar type
+ * @param declaration the whole type, such as {@code DECIMAL(9,2)}
  * @param labels the field names of a struct or union; none if the struct is unnamed
  * @param parts the types of its fields, of its key and value, or of its elements
  */
-record CellType(String name, List<String> labels, List<CellType> parts) {
+record CellType(String name, String declaration, List<String> labels, List<CellType> parts) {
 
     /** Parses a type as the engine prints it. */
     static CellType parse(String type) {
         if (type.endsWith("]")) {
             CellType items = parse(type.substring(0, type.lastIndexOf('[')));
-            return new CellType("LIST", List.of(), List.of(items));
+            return new CellType("LIST", type, List.of(), List.of(items));
         }
         int open = type.indexOf('(');
         String name = open < 0 ? type : type.substring(0, open);
@@ -42,7 +43,7 @@ record CellType(String name, List<String> labels, List<CellType> parts) {
                 parts.add(parse(isLabel ? part.substring(first.length() + 1) : part));
             }
         }
-        return new CellType(name, labels, parts);
+        return new CellType(name, type, labels, parts);
     }
 
     /** Splits at the separators that are outside parentheses and quotes. */
@@ -92,7 +93,7 @@ record CellType(String name, List<String> labels, List<CellType> parts) {
         };
     }
 
-    private String label(int part) {
+    String label(int part) {
         return labels.isEmpty() ? Integer.toString(part) : labels.get(part);
     }
 

@@ -1,5 +1,6 @@
 package io.taffrail.sql;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -88,9 +89,7 @@ public final class SqlEngine implements AutoCloseable {
      */
     public void run(String statement, ResultSink sink) {
         try {
-            JsonNode tree = parser.parse(statement);
-            TopicViewBinder.Bound bound =
-                    new TopicViewBinder(topics, records, parser, tree, statement).bind();
+            TopicViewBinder.Bound bound = bind(statement);
             var result = new TextResult(bound.columns());
             try {
                 execute(
@@ -114,6 +113,33 @@ public final class SqlEngine implements AutoCloseable {
         } catch (SQLException e) {
             throw failure(statement, e);
         }
+    }
+
+    /**
+     * Runs one statement, and writes its result as Parquet.
+     *
+     * @param file in {@link EngineLimits#spill}, the only directory that the engine can access
+     * @throws SqlFailure if the statement fails, after which the file may be incomplete
+     */
+    public void writeParquet(String statement, Path file) {
+        if (StatementParser.isExplain(statement)) {
+            throw new SqlFailure(
+                    "the result of EXPLAIN cannot be written as Parquet: use another format");
+        }
+        try {
+            TopicViewBinder.Bound bound = bind(statement);
+            execute(
+                    ParquetResult.query(bound.statement(), bound.columns(), file, parser),
+                    PreparedStatement::execute);
+            requireRunning();
+        } catch (SQLException e) {
+            throw failure(statement, e);
+        }
+    }
+
+    private TopicViewBinder.Bound bind(String statement) throws SQLException {
+        JsonNode tree = parser.parse(statement);
+        return new TopicViewBinder(topics, records, parser, tree, statement).bind();
     }
 
     /** Cancels the running statement. Called from another thread. */

@@ -116,6 +116,10 @@ record StatementParser(Connection engine) {
         return type.endsWith("_NODE") && !READING_NODES.contains(type);
     }
 
+    static boolean isExplain(String statement) {
+        return EXPLAIN.matcher(statement).lookingAt();
+    }
+
     /** Whether it is SHOW TABLES or SHOW ALL TABLES. */
     static boolean listsTables(JsonNode tree) {
         return objects(tree)

@@ -62,7 +62,8 @@ final class TextResult {
         return IntStream.range(0, types.size()).mapToObj(cell).collect(Collectors.joining(", "));
     }
 
-    private static String select(String cells, String statement, StatementParser parser)
+    /** Selects from the statement, such that {@link #reason} can correct line numbers. */
+    static String select(String cells, String statement, StatementParser parser)
             throws SQLException {
         return BEFORE_STATEMENT + parser.withoutEnd(statement) + "\n) SELECT " + cells;
     }
@@ -70,7 +71,7 @@ final class TextResult {
     /** The message of a query's failure, with the line numbers of the user's statement. */
     static String reason(String query, SQLException failure) {
         String message = String.valueOf(failure.getMessage()).replaceFirst("^Query failed: ", "");
-        if (!query.startsWith(BEFORE_STATEMENT)) {
+        if (!query.contains(BEFORE_STATEMENT)) {
             return message;
         }
         return QUOTED_LINE

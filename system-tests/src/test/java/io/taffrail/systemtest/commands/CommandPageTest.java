@@ -190,6 +190,9 @@ class CommandPageTest {
 
         assertThat(run("sql", "select count(*), sum(n) from asked", "--format", "csv"))
                 .isEqualTo("count_star(),sum(n)\r\n300,44850\r\n");
+        assertThat(run("sql", "from asked", "--format", "parquet"))
+                .startsWith("PAR1")
+                .endsWith("PAR1");
         assertThat(
                         run(
                                 "sql",
