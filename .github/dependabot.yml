@@ -2,7 +2,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /deploy/connect, /examples/*]
+    directories: [/, /deploy/connect, /deploy/connect/plugins, /examples/*]
     schedule: {interval: weekly}
     groups:
       # These need a review of their own, and each has one version in all directories.

@@ -25,9 +25,14 @@ abstract class LauncherCommand implements Callable<Integer> {
     public Integer call() {
         throw new CommandLine.ParameterException(
                 spec.commandLine(),
-                (this instanceof Up || this instanceof Gateway
-                                ? "`%s` must be the first argument, and does not accept connection options."
-                                : "`%s` is available only in a source checkout, as the first argument of ./taffrail.")
+                (switch (this) {
+                            case Up _, Gateway _ ->
+                                    "`%s` must be the first argument, and does not accept connection options.";
+                            case Connect _ ->
+                                    "`%s` must be the first argument. In a container, it requires the image taffrail-connect.";
+                            default ->
+                                    "`%s` is available only in a source checkout, as the first argument of ./taffrail.";
+                        })
                         .formatted(spec.name()));
     }
 
@@ -44,7 +49,12 @@ abstract class LauncherCommand implements Callable<Integer> {
             description = {"Run a gateway.", "Run `taffrail gateway --help` for its options."})
     static final class Gateway extends LauncherCommand {}
 
-    @Command(name = "connect", description = "Run a Kafka Connect worker (in a source checkout).")
+    @Command(
+            name = "connect",
+            description = {
+                "Run a Kafka Connect worker.",
+                "Run `taffrail connect --help` for its options."
+            })
     static final class Connect extends LauncherCommand {}
 
     @Command(name = "build", description = "Build the project (in a source checkout).")

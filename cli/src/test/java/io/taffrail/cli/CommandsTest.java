@@ -59,6 +59,7 @@ class CommandsTest {
                     "connector stop",
                     "connector restart",
                     "connector delete",
+                    "connector install",
                     "user set-password",
                     "user add",
                     "user delete",

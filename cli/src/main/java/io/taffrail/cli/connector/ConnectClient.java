@@ -211,7 +211,7 @@ public final class ConnectClient {
                                     + " timed out. Check the worker's log."
                             : "Cannot connect to a Kafka Connect worker at "
                                     + url()
-                                    + ". Start one, or specify its URL with --connect or TAFFRAIL_CONNECT.");
+                                    + ". Start one with `taffrail connect`, or specify its URL with --connect or TAFFRAIL_CONNECT.");
         }
     }
 

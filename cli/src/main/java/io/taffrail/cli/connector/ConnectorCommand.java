@@ -7,6 +7,7 @@ import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Shell;
 import io.taffrail.cli.connector.InstalledPlugins.Plugin;
+import io.taffrail.cli.plugin.PluginInstallCommand;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "connector",
         description = "List, create, describe, pause, restart and delete Kafka Connect connectors.",
-        subcommands = {ConnectorDescribeCommand.class, CreateCommand.class, RestartCommand.class})
+        subcommands = {
+            ConnectorDescribeCommand.class,
+            CreateCommand.class,
+            RestartCommand.class,
+            PluginInstallCommand.class
+        })
 public final class ConnectorCommand {
 
     @Command(
