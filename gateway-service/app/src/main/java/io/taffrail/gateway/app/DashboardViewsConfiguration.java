@@ -27,6 +27,7 @@ import io.taffrail.gateway.dashboard.OtherProblems;
 import io.taffrail.gateway.dashboard.QueueAlerts;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters;
 import io.taffrail.gateway.dashboard.connect.ConnectorAlerts;
+import io.taffrail.gateway.dashboard.connect.LocalWorker;
 import io.taffrail.gateway.dashboard.live.LiveFeeds;
 import io.taffrail.gateway.dashboard.live.LiveServlet;
 import io.taffrail.gateway.dashboard.rest.AccessController;
@@ -63,6 +64,8 @@ import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.protocol.server.NetworkWarning;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -202,8 +205,20 @@ class DashboardViewsConfiguration {
     }
 
     @Bean
-    ConnectClusters connectClusters(GatewayProperties properties) {
-        return new ConnectClusters(properties.connectUrl());
+    ConnectClusters connectClusters(
+            GatewayProperties properties, GatewayConfig config, ClusterMetadata metadata) {
+        // A connector can access the worker's files, so a gateway that other machines can reach
+        // offers only the workers that its operator has named.
+        boolean isLocal = !NetworkWarning.isOpen(config.listensOn().httpHost());
+        if (!properties.connectUrl().isEmpty() || !isLocal || properties.localConnectPort() == 0) {
+            return ConnectClusters.at(properties.connectUrl());
+        }
+        Supplier<Optional<String>> clusterId =
+                () ->
+                        Optional.of(metadata.image())
+                                .filter(image -> image.topic(LocalWorker.CONFIG_TOPIC) != null)
+                                .map(image -> image.clusterId());
+        return new ConnectClusters(new LocalWorker(properties.localConnectPort(), clusterId));
     }
 
     @Bean

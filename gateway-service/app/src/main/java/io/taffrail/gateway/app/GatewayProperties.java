@@ -101,6 +101,8 @@ import org.springframework.util.unit.DataSize;
  * @param connectUrl the Kafka Connect clusters whose connectors the dashboard shows, as one worker
  *     URL each, such as {@code http://connect:8083}; if workers require authentication, {@code
  *     http://user:password@connect:8083}
+ * @param localConnectPort the port on which a gateway that listens only on loopback, and has no
+ *     {@code connect-url}, looks for a Kafka Connect worker of its cluster; 0 disables this
  * @param webhookTargets the origins and address ranges that webhooks may be sent to, such as {@code
  *     https://*.example.com} and {@code 10.20.0.0/16}
  * @param signIn how HTTP clients authenticate
@@ -146,6 +148,7 @@ public record GatewayProperties(
         @DefaultValue("false") boolean canary,
         @DefaultValue List<String> allowedOrigins,
         @DefaultValue List<String> connectUrl,
+        @DefaultValue("8083") int localConnectPort,
         @DefaultValue List<String> webhookTargets,
         @DefaultValue SignIn signIn,
         @DefaultValue Map<String, String> brokerProperties) {
@@ -227,6 +230,11 @@ public record GatewayProperties(
     public GatewayProperties {
         AllowedOrigins.of(allowedOrigins);
         connectUrl.forEach(ConnectAddress::parse);
+        if (localConnectPort < 0 || localConnectPort > 65_535) {
+            throw new IllegalArgumentException(
+                    "taffrail.gateway.local-connect-port is %d: use a port up to 65535, or 0 for none"
+                            .formatted(localConnectPort));
+        }
         var _ = new AllowList(webhookTargets);
         require(
                 nodeId >= NodeRole.FIRST_GATEWAY_ID,

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
@@ -43,21 +44,22 @@ public final class ConnectClusters implements AutoCloseable {
     private static final long RESPONSE_BYTES_MAX = 16L << 20;
     private static final int CONNECTORS_MAX = 1_000;
 
-    private final List<ConnectAddress> addresses;
-    private final @Nullable HttpClient client;
+    private final Supplier<List<ConnectAddress>> addresses;
+    private @Nullable HttpClient client;
     private final ConnectionFailures failures =
             new ConnectionFailures(LoggerFactory.getLogger(ConnectClusters.class));
 
-    public ConnectClusters(List<String> urls) {
-        this.addresses = urls.stream().map(ConnectAddress::parse).toList();
-        this.client =
-                addresses.isEmpty()
-                        ? null
-                        : HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
+    public ConnectClusters(Supplier<List<ConnectAddress>> addresses) {
+        this.addresses = addresses;
+    }
+
+    public static ConnectClusters at(List<String> urls) {
+        List<ConnectAddress> fixed = urls.stream().map(ConnectAddress::parse).toList();
+        return new ConnectClusters(() -> fixed);
     }
 
     public boolean isEmpty() {
-        return addresses.isEmpty();
+        return addresses.get().isEmpty();
     }
 
     /**
@@ -90,13 +92,15 @@ public final class ConnectClusters implements AutoCloseable {
 
     /** Queries all clusters concurrently. */
     public List<ConnectCluster> all() {
+        List<ConnectAddress> known = addresses.get();
         List<CompletableFuture<ConnectCluster>> pending =
-                IntStream.range(0, addresses.size()).mapToObj(this::cluster).toList();
+                IntStream.range(0, known.size())
+                        .mapToObj(id -> cluster(id, known.get(id)))
+                        .toList();
         return pending.stream().map(CompletableFuture::join).toList();
     }
 
-    private CompletableFuture<ConnectCluster> cluster(int id) {
-        ConnectAddress address = addresses.get(id);
+    private CompletableFuture<ConnectCluster> cluster(int id, ConnectAddress address) {
         return send(address, "GET", "/connectors?expand=status&expand=info", null)
                 .thenApply(connectors -> view(id, address, connectors))
                 .exceptionally(failure ->
@@ -222,15 +226,16 @@ public final class ConnectClusters implements AutoCloseable {
     }
 
     private ConnectAddress address(int cluster) {
-        if (cluster < 0 || cluster >= addresses.size()) {
+        List<ConnectAddress> known = addresses.get();
+        if (cluster < 0 || cluster >= known.size()) {
             throw new ProblemException(
                     Problem.notFound(
                             "Connect cluster "
                                     + cluster
                                     + " does not exist: taffrail.gateway.connect-url lists "
-                                    + addresses.size()));
+                                    + known.size()));
         }
-        return addresses.get(cluster);
+        return known.get(cluster);
     }
 
     private static String encode(String segment) {
@@ -250,9 +255,6 @@ public final class ConnectClusters implements AutoCloseable {
 
     private CompletableFuture<JsonNode> send(
             ConnectAddress address, String method, String path, @Nullable Object body) {
-        if (client == null) {
-            throw new IllegalStateException("no client for address " + address);
-        }
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(address.url() + path))
                         .header("Accept", "application/json")
@@ -267,9 +269,9 @@ public final class ConnectClusters implements AutoCloseable {
             request.header("Authorization", address.authorization());
         }
         CompletableFuture<HttpResponse<String>> sent =
-                client.sendAsync(
-                        request.build(),
-                        BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX));
+                client().sendAsync(
+                                request.build(),
+                                BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX));
         return sent.copy()
                 .orTimeout(TIMEOUT_S, TimeUnit.SECONDS)
                 .whenComplete((_, failure) -> {
@@ -351,8 +353,16 @@ public final class ConnectClusters implements AutoCloseable {
                         + ": check that it is running and that this gateway can reach it";
     }
 
+    /** Created on first use, because most nodes have no worker. */
+    private synchronized HttpClient client() {
+        if (client == null) {
+            client = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
+        }
+        return client;
+    }
+
     @Override
-    public void close() {
+    public synchronized void close() {
         if (client != null) {
             client.shutdownNow();
         }
