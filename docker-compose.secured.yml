@@ -64,7 +64,7 @@ services:
   # Authenticates as the first user. In production, create a dedicated user (docs/guides/kafka-connect.md).
   connect:
     <<: *secured
-    environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties}
+    environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties, CONNECT_SCHEMA_REGISTRY_URL: "https://gateway-1:8080"}
     # Its API has no authentication. Use the dashboard, or `docker compose exec connect taffrail connector …`.
     ports: !reset []
 

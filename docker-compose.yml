@@ -132,7 +132,7 @@ services:
       TAFFRAIL_GATEWAY_FURTHERADVERTISED: HOST://${TAFFRAIL_HOST:-localhost}:9492
     ports: ["${TAFFRAIL_BIND:-127.0.0.1}:8081:8080", "${TAFFRAIL_BIND:-127.0.0.1}:9492:19092"]
 
-  # A worker in distributed mode. Plugins are directories in data/plugins, or in CONNECT_PLUGINS.
+  # A worker in distributed mode. It installs the plugins in TAFFRAIL_CONNECT_INSTALL, such as jdbc,iceberg, and also loads those in data/plugins or CONNECT_PLUGINS.
   # Whoever reaches its API can read and write the worker's files, so TAFFRAIL_BIND does not publish it.
   connect:
     <<: *service
@@ -144,7 +144,10 @@ services:
       gateway-2: {condition: service_healthy}
     environment:
       CONNECT_BOOTSTRAP_SERVERS: broker-1:9092,broker-2:9092,broker-3:9092
-    volumes: ["${CONNECT_PLUGINS:-./data/plugins}:/plugins:ro,z"]
+      CONNECT_SCHEMA_REGISTRY_URL: http://gateway-1:8080
+      TAFFRAIL_CONNECT_INSTALL: ${TAFFRAIL_CONNECT_INSTALL:-}
+      MVNW_REPOURL: ${MVNW_REPOURL:-}
+    volumes: ["${CONNECT_PLUGINS:-./data/plugins}:/plugins:ro,z", "connect:/var/lib/taffrail"]
     ports: ["${CONNECT_BIND:-127.0.0.1}:8083:8083"]
 
   # The default target is a volume on this machine, which does not survive the machine's loss.
@@ -213,6 +216,7 @@ volumes:
   broker-1:
   broker-2:
   broker-3:
+  connect:
   backups:
   prometheus:
   grafana:

@@ -71,7 +71,7 @@ CMD ["up"]
 
 FROM ${BASE_IMAGE} AS connect-files
 COPY target/connect/lib /opt/taffrail/connect/lib
-COPY deploy/connect /opt/taffrail/connect
+COPY deploy/connect/worker deploy/connect/*.properties /opt/taffrail/connect/
 RUN chmod -R u=rwX,go=rX /opt/taffrail && chmod 755 /opt/taffrail/connect/worker
 
 # A worker of Kafka Connect. Its jars are in a layer that the other images do not have; `./taffrail build connect` gets them.
@@ -82,6 +82,7 @@ RUN mkdir -p /plugins /etc/connect/secrets
 USER 10001:10001
 # Settings of connectors can name a file below /etc/connect/secrets in place of a password: ${directory:/etc/connect/secrets/db:password}
 ENV SERVER_PORT=8083 \
+    TAFFRAIL_CONNECT_HOME=/var/lib/taffrail \
     CONNECT_LISTENERS=http://:8083 \
     CONNECT_PLUGIN_PATH=/plugins \
     CONNECT_CONFIG_PROVIDERS=directory \

@@ -6,6 +6,8 @@
 #   scripts       the directory of this file
 #   lib           the directory of the jars, with the lists node.jars and cli.jars
 #   start_cache   the JVM's startup cache, if there is one
+#   worker        the script that runs Kafka Connect, if there is one
+#   connect_home  the default directory for Kafka Connect and its plugins, if it is not the user's
 #
 # It may append options without spaces to node_options and command_options.
 
@@ -15,6 +17,8 @@
 . "$scripts/temporary.sh"
 # shellcheck source=deploy/launcher/watch.sh
 . "$scripts/watch.sh"
+
+connect_home=${TAFFRAIL_CONNECT_HOME:-${connect_home:-${XDG_DATA_HOME:-${HOME:-.}/.local/share}/taffrail}}
 
 native_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
 
@@ -90,7 +94,7 @@ run_command() { # main class, arguments …
       set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" "$@" ;;
     *) set -- $command_options -cp "$(class_path cli)" "$@" ;;
   esac
-  exec_java "-Dtaffrail.launcher=$launcher" "$@"
+  exec_java "-Dtaffrail.launcher=$launcher" "-Dtaffrail.connect.home=$connect_home" "$@"
 }
 
 # Starts and stops a node once, so that the JVM writes its startup cache: later starts take a third of the time. With -Xrs a signal terminates it at once, instead
@@ -161,7 +165,11 @@ launch_service() { # controller, broker or gateway, arguments …
 
 launch() { # the command line
   if [ $# -eq 0 ]; then set -- help; fi
-  if ! is_node "$@"; then
+  if [ "$1" = connect ] && [ -x "${worker:-}" ]; then
+    shift
+    export TAFFRAIL_CONNECT_HOME="$connect_home"
+    exec "$worker" "$@"
+  elif ! is_node "$@"; then
     run_command io.taffrail.cli.Taffrail "$@"
   elif [ "$1" = up ]; then
     shift

@@ -104,6 +104,15 @@ collect() { # the list's name, a directory of jars
   cp "$2"/*.jar "$lib"
 }
 
+# Kafka Connect loads a plugin from its own directory. Links add nothing to the size of a package.
+link_connect_plugin() {
+  [ -f "$lib/connect.jars" ] || return 0
+  mkdir -p "$lib/connect/taffrail"
+  grep -vE '^(kafka-|slf4j-|connect-api-)' "$lib/connect.jars" | while IFS= read -r jar; do
+    ln -sf "../../$jar" "$lib/connect/taffrail/$jar"
+  done
+}
+
 compile() {
   options=$(platform_options)
   echo "taffrail: building for $(platform); the first build takes a few minutes …" >&2
@@ -120,6 +129,7 @@ compile() {
   collect node "$home/standalone/target/lib"
   collect cli "$home/cli/target/lib"
   platform >"$lib/platform"
+  link_connect_plugin
   # Compose mounts these files into containers that run as other users.
   chmod -R a+rX "$home/deploy/observability" 2>/dev/null || true
   [ -n "${TAFFRAIL_BUILD_WITHOUT_CACHE:-}" ] || build_start_cache || true

@@ -90,6 +90,8 @@ connect:
     limits: {memory: 2Gi}
   # Kafka Connect worker settings, with quoted values.
   settings: {}
+  # Plugins that each new pod downloads, such as [jdbc, iceberg] (docs/guides/connector-plugins.md). Set MVNW_REPOURL or HTTPS_PROXY in env.
+  install: []
   # A Kubernetes volume with one directory per plugin, such as {persistentVolumeClaim: {claimName: plugins}}. Empty by default.
   plugins: {}
   # Names of secrets that connector settings can refer to as ${directory:/etc/connect/secrets/NAME:KEY}.

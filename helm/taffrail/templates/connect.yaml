@@ -30,6 +30,20 @@ spec:
 {{- end }}
     spec:
 {{- include "taffrail.podSpec" (list . "connect" .Values.connect) | nindent 6 }}
+{{- if .Values.connect.install }}
+      # A separate container, so that the startup probe does not limit the download's time.
+      initContainers:
+        - name: install
+          image: {{ include "taffrail.image" (list . "connect") }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          args: {{ concat (list "connector" "install" "--before-start") .Values.connect.install | toJson }}
+{{- with .Values.connect.env }}
+          env: {{- toYaml . | nindent 12 }}
+{{- end }}
+          resources: {{- toYaml .Values.connect.resources | nindent 12 }}
+          securityContext: {{- include "taffrail.containerSecurity" . | nindent 12 }}
+          volumeMounts: {{- include "taffrail.connectMounts" . | trim | nindent 12 }}
+{{- end }}
       containers:
         - name: connect
           image: {{ include "taffrail.image" (list . "connect") }}
@@ -55,18 +69,17 @@ spec:
             failureThreshold: 2
           resources: {{- toYaml .Values.connect.resources | nindent 12 }}
           securityContext: {{- include "taffrail.containerSecurity" . | nindent 12 }}
-          volumeMounts:
-            - {name: tmp, mountPath: /tmp}
-            - {name: plugins, mountPath: /plugins, readOnly: true}
-{{- range .Values.connect.secrets }}
-            - {name: {{ printf "secret-%s" . }}, mountPath: {{ printf "/etc/connect/secrets/%s" . }}, readOnly: true}
-{{- end }}
+          volumeMounts: {{- include "taffrail.connectMounts" . | trim | nindent 12 }}
 {{- if $authenticates }}
             - {name: authority, mountPath: /etc/taffrail/tls, readOnly: true}
 {{- end }}
       volumes:
         - name: tmp
           emptyDir: {}
+{{- if .Values.connect.install }}
+        - name: installed
+          emptyDir: {}
+{{- end }}
         - name: plugins
 {{- if .Values.connect.plugins }}
 {{- toYaml .Values.connect.plugins | nindent 10 }}
@@ -87,6 +100,17 @@ spec:
 {{- end }}
 {{- end }}
 
+{{- define "taffrail.connectMounts" }}
+- {name: tmp, mountPath: /tmp}
+- {name: plugins, mountPath: /plugins, readOnly: true}
+{{- if .Values.connect.install }}
+- {name: installed, mountPath: /var/lib/taffrail}
+{{- end }}
+{{- range .Values.connect.secrets }}
+- {name: {{ printf "secret-%s" . }}, mountPath: {{ printf "/etc/connect/secrets/%s" . }}, readOnly: true}
+{{- end }}
+{{- end }}
+
 {{- define "taffrail.connectEnv" }}
 {{- $authenticates := index . 1 }}
 {{- with index . 0 }}
@@ -94,6 +118,8 @@ spec:
   value: {{ .Values.connect.heap | quote }}
 - name: CONNECT_BOOTSTRAP_SERVERS
   value: {{ include "taffrail.bootstrap" . }}
+- name: CONNECT_SCHEMA_REGISTRY_URL
+  value: {{ ternary "https" "http" .Values.tls.enabled }}://{{ include "taffrail.name" . }}-gateway:8080
 # Workers forward requests to each other.
 - name: CONNECT_REST_ADVERTISED_HOST_NAME
   valueFrom:

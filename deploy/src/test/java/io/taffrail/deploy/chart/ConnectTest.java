@@ -49,6 +49,29 @@ class ConnectTest {
     }
 
     @Test
+    void namedPluginsAreInstalledIntoAVolumeOfTheWorker() {
+        Manifest installing =
+                Chart.set(Map.of("connect.enabled", true, "connect.install[0]", "jdbc"))
+                        .get("Deployment", "t-connect");
+
+        assertThat(installing.pod("initContainers", "install", "args"))
+                .isEqualTo(List.of("connector", "install", "--before-start", "jdbc"));
+        assertThat(
+                        installing.pod(
+                                "initContainers",
+                                "install",
+                                "volumeMounts",
+                                "installed",
+                                "mountPath"))
+                .isEqualTo(installing.container("volumeMounts", "installed", "mountPath"))
+                .isEqualTo("/var/lib/taffrail");
+        assertThat(installing.env("CONNECT_SCHEMA_REGISTRY_URL"))
+                .isEqualTo("http://t-gateway:8080");
+        assertThatThrownBy(() -> Chart.set("connect.install[0]", "oracle"))
+                .hasMessageContaining("postgres|mysql");
+    }
+
+    @Test
     void onlyNodesWorkersAndClientsReachItAndItReachesTheBrokers() {
         String rules = everything.get("NetworkPolicy", "t-connect").text("spec", "ingress");
 

@@ -166,6 +166,15 @@ class RenderedComposeTest {
     }
 
     @Test
+    void theWorkerGetsThePluginsToInstall() throws Exception {
+        List<Service> services =
+                render(SECURED, "connect", Map.of("TAFFRAIL_CONNECT_INSTALL", "jdbc,iceberg"));
+
+        assertThat(named("connect", services).environment())
+                .containsEntry("TAFFRAIL_CONNECT_INSTALL", "jdbc,iceberg");
+    }
+
+    @Test
     void theVariableForRemoteClientsDoesNotPublishConnect() throws Exception {
         List<Service> services = render(OPEN, "*", Map.of("TAFFRAIL_BIND", "0.0.0.0"));
 

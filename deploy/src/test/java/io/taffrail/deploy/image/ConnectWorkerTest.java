@@ -66,6 +66,36 @@ class ConnectWorkerTest {
     }
 
     @Test
+    void onlyTheWorkersUserCanReadTheSettingsAgain() throws Exception {
+        Files.writeString(
+                home.resolve("bin/java"),
+                """
+                #!/bin/bash
+                cat "${@: -1}" >/dev/null
+                cat "${@: -1}"
+                echo "mode=$(ls -lL "${@: -1}" | cut -c1-10)"
+                """);
+
+        assertThat(settings())
+                .containsEntry("group.id", "connect")
+                .containsEntry("mode", "-rw-------");
+    }
+
+    @Test
+    void installedPluginsAreAddedToTheUsersOwn() throws Exception {
+        Path plugins = Files.createDirectories(home.resolve("a\\ b/plugins"));
+        environment.put("TAFFRAIL_CONNECT_HOME", plugins.getParent().toString());
+        environment.put("TAFFRAIL_CONNECT_LIB", home.toString());
+        Path file =
+                Files.writeString(
+                        home.resolve("worker.properties"), "plugin.path = /a,\\\n /b, \n");
+
+        assertThat(settings(file.toString()).getProperty("plugin.path"))
+                .startsWith("/a,/b," + plugins);
+        assertThat(settings().getProperty("plugin.path")).startsWith(plugins.toString());
+    }
+
+    @Test
     void theFirstSettingAppliesAfterAByteOrderMark() throws Exception {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             String text = "\uFEFFsecurity.protocol=SSL\r\ntasks.max=\\\r\n  7\r\n";

@@ -53,6 +53,7 @@ class ContentsTest {
                 .isDirectoryContaining("glob:**.yml");
         assertThat(home.resolve("observability/grafana/dashboards"))
                 .isDirectoryContaining("glob:**.json");
+        assertThat(home.resolve("connect/worker")).isExecutable();
         assertThat(manual.resolve("OVERVIEW.md")).content().contains("## Quick start");
         try (Stream<Path> files = Files.walk(root).skip(1)) {
             for (Path file : files.filter(each -> !Files.isSymbolicLink(each)).toList()) {
