@@ -78,6 +78,11 @@ public interface GroupMembership {
     /** Whether a member subscribes to that topic, so that its offsets must be retained. */
     boolean isSubscribedTo(String topic);
 
+    /** Whether it has members whose topics the coordinator cannot determine. */
+    default boolean hasUnknownSubscription() {
+        return hasMembers() && !protocolType().equals("consumer");
+    }
+
     /** Deletes the membership's entries from the log. Called only when there are no members. */
     void erase(Turn<GroupEntry> turn);
 }

@@ -115,7 +115,7 @@ final class ClassicJoins {
         }
         int sizeMax = settings.get().consumerMaxSize();
         if (group.size() >= sizeMax && group.member(join.memberId()) == null) {
-            return MemberChecks.full(sizeMax);
+            return MemberChecks.full(group.type(), sizeMax);
         }
         boolean canTakePart =
                 join.protocolType().equals(CONSUMER)

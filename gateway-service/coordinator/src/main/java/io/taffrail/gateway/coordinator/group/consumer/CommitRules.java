@@ -11,7 +11,7 @@ final class CommitRules {
     private CommitRules() {}
 
     static @Nullable Rejection validate(
-            ConsumerGroup group, String memberId, int memberEpoch, boolean isTransactional) {
+            ReconciledGroup<?> group, String memberId, int memberEpoch, boolean isTransactional) {
         boolean isOutsider = memberEpoch < 0;
         if (isOutsider && !group.hasMembers()) {
             return null;
@@ -20,7 +20,7 @@ final class CommitRules {
         if (isOutsider && isTransactional && memberId.isEmpty()) {
             return null;
         }
-        ConsumerMember member = group.member(memberId);
+        ReconciledMember member = group.member(memberId);
         if (member == null) {
             return ConsumerGroupErrors.unknownMember(group.id(), memberId);
         }
@@ -35,11 +35,11 @@ final class CommitRules {
     }
 
     static @Nullable Rejection validateFetch(
-            ConsumerGroup group, @Nullable String memberId, int memberEpoch) {
+            ReconciledGroup<?> group, @Nullable String memberId, int memberEpoch) {
         if (memberId == null && memberEpoch < 0) {
             return null;
         }
-        ConsumerMember member = memberId == null ? null : group.member(memberId);
+        ReconciledMember member = memberId == null ? null : group.member(memberId);
         if (member == null) {
             return ConsumerGroupErrors.unknownMember(group.id(), memberId == null ? "" : memberId);
         }
@@ -54,8 +54,12 @@ final class CommitRules {
     }
 
     static boolean hasHeldSince(
-            ConsumerGroup group, String memberId, int memberEpoch, UUID topicId, int partition) {
-        ConsumerMember member = group.member(memberId);
+            ReconciledGroup<?> group,
+            String memberId,
+            int memberEpoch,
+            UUID topicId,
+            int partition) {
+        ReconciledMember member = group.member(memberId);
         if (member == null || memberEpoch < 0 || memberEpoch >= member.epoch()) {
             return false;
         }
@@ -70,7 +74,7 @@ final class CommitRules {
                 && held.epochOf(topicId, partition) <= memberEpoch;
     }
 
-    private static Rejection stale(ErrorCode reason, ConsumerMember member, int memberEpoch) {
+    private static Rejection stale(ErrorCode reason, ReconciledMember member, int memberEpoch) {
         return new Rejection(
                 reason,
                 "member epoch "

@@ -9,7 +9,6 @@ import io.taffrail.gateway.coordinator.group.RecentRebalances;
 import io.taffrail.gateway.coordinator.group.assign.Assignor;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Collection;
@@ -29,13 +28,7 @@ import org.jspecify.annotations.Nullable;
  * {@link ConsumerGroupReplay} changes it. The exceptions are the record of which topics were last
  * checked, and the causes of the latest rebalances.
  */
-public final class ConsumerGroup implements GroupMembership {
-
-    /**
-     * Kafka reserves epoch 1 for a group without an assignment, so the first assignment has epoch
-     * 2.
-     */
-    static final int EPOCH_BEFORE_FIRST = 1;
+public final class ConsumerGroup implements ReconciledGroup<ConsumerMember> {
 
     private final String id;
     private final TreeMap<String, ConsumerMember> members = new TreeMap<>();
@@ -59,6 +52,7 @@ public final class ConsumerGroup implements GroupMembership {
         this.id = id;
     }
 
+    @Override
     public String id() {
         return id;
     }
@@ -94,7 +88,7 @@ public final class ConsumerGroup implements GroupMembership {
     /** The last member's departure is written as the timestamp of the target assignment. */
     @Override
     public long emptySinceMs() {
-        return targetTimeMs > 0 ? targetTimeMs : GroupMembership.super.emptySinceMs();
+        return targetTimeMs > 0 ? targetTimeMs : ReconciledGroup.super.emptySinceMs();
     }
 
     /** The target is computed once for each epoch. */
@@ -132,17 +126,6 @@ public final class ConsumerGroup implements GroupMembership {
     }
 
     @Override
-    public @Nullable Rejection validateCommit(
-            String memberId, @Nullable String instanceId, int generation, boolean transactional) {
-        return CommitRules.validate(this, memberId, generation, transactional);
-    }
-
-    @Override
-    public boolean hasHeldSince(String memberId, int memberEpoch, UUID topicId, int partition) {
-        return CommitRules.hasHeldSince(this, memberId, memberEpoch, topicId, partition);
-    }
-
-    @Override
     public boolean mayMeanDeletedTopic(
             String memberId, UUID topicId, int partition, MetadataImage image) {
         ConsumerMember member = members.get(memberId);
@@ -150,15 +133,6 @@ public final class ConsumerGroup implements GroupMembership {
         return !held.contains(topicId, partition)
                 && held.topics().stream().anyMatch(id -> image.topic(id) == null);
     }
-
-    @Override
-    public @Nullable Rejection validateFetch(@Nullable String memberId, int memberEpoch) {
-        return CommitRules.validateFetch(this, memberId, memberEpoch);
-    }
-
-    /** Only heartbeats renew a session in this protocol. */
-    @Override
-    public void onCommit(String memberId, Turn<GroupEntry> turn) {}
 
     /**
      * Uses the order that Kafka expects on replay: a member is deleted after all its other entries.
@@ -193,7 +167,7 @@ public final class ConsumerGroup implements GroupMembership {
 
     /** The value that {@link #topicsHash} would have for this image. */
     public long topicsHashOf(MetadataImage image) {
-        return TopicsHash.of(groupSubscriptions, image);
+        return TopicsHash.of(groupSubscriptions.topics(), image);
     }
 
     int size() {
@@ -204,11 +178,13 @@ public final class ConsumerGroup implements GroupMembership {
         return Collections.unmodifiableCollection(members.values());
     }
 
-    @Nullable ConsumerMember member(String memberId) {
+    @Override
+    public @Nullable ConsumerMember member(String memberId) {
         return members.get(memberId);
     }
 
-    @Nullable ConsumerMember staticMember(String instanceId) {
+    @Override
+    public @Nullable ConsumerMember staticMember(String instanceId) {
         String memberId = staticMembers.get(instanceId);
         return memberId == null ? null : members.get(memberId);
     }

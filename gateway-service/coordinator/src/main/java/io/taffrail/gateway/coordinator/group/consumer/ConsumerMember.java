@@ -1,19 +1,22 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
+import org.jspecify.annotations.Nullable;
+
 /** A member's state in the log. Immutable. */
 public record ConsumerMember(
-        String id, MemberSubscription subscription, CurrentAssignment assignment) {
-
-    int epoch() {
-        return assignment.epoch();
+        String id, MemberSubscription subscription, CurrentAssignment assignment)
+        implements ReconciledMember {
+    @Override
+    public @Nullable String instanceId() {
+        return subscription.instanceId();
     }
 
     boolean isStatic() {
         return subscription.instanceId() != null;
     }
 
-    /** Whether it uses JoinGroup and SyncGroup instead of KIP-848 heartbeats. */
-    boolean usesClassicProtocol() {
+    @Override
+    public boolean usesClassicProtocol() {
         return subscription.classic() != null;
     }
 }

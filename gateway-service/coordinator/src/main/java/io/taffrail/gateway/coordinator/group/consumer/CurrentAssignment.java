@@ -19,7 +19,7 @@ public record CurrentAssignment(
         HeldPartitions pendingRevocation) {
 
     /** For a member that has just joined. */
-    static final CurrentAssignment NEW =
+    public static final CurrentAssignment NEW =
             new CurrentAssignment(
                     Heartbeat.JOIN,
                     Heartbeat.JOIN,
@@ -27,17 +27,17 @@ public record CurrentAssignment(
                     HeldPartitions.NONE,
                     HeldPartitions.NONE);
 
-    boolean isReconciledTo(int targetEpoch) {
+    public boolean isReconciledTo(int targetEpoch) {
         return state == MemberState.STABLE && epoch == targetEpoch;
     }
 
     /** All partitions that no other member may read yet. */
-    PartitionSet held() {
+    public PartitionSet held() {
         return assigned.partitions().plus(pendingRevocation.partitions());
     }
 
     /** A static member keeps its partitions while it is away. */
-    CurrentAssignment away() {
+    public CurrentAssignment away() {
         return new CurrentAssignment(
                 Heartbeat.LEAVE_STATIC,
                 previousEpoch,
@@ -46,12 +46,12 @@ public record CurrentAssignment(
                 HeldPartitions.NONE);
     }
 
-    boolean isAway() {
+    public boolean isAway() {
         return epoch == Heartbeat.LEAVE_STATIC;
     }
 
     /** For the member that replaces this static member after it has left. */
-    CurrentAssignment inherited() {
+    public CurrentAssignment inherited() {
         return new CurrentAssignment(
                 Heartbeat.JOIN, Heartbeat.JOIN, MemberState.STABLE, assigned, HeldPartitions.NONE);
     }

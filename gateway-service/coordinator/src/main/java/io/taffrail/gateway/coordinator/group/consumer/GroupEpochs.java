@@ -64,7 +64,7 @@ final class GroupEpochs {
         boolean isNewImage = group.takeImageChange(turn.image());
         boolean mustBump = hasNewTopics || hasChanged || isFirst;
         if (mustBump || isNewImage) {
-            long hash = TopicsHash.of(group.groupSubscriptions(), turn.image());
+            long hash = group.topicsHashOf(turn.image());
             if (mustBump || hash != group.topicsHash()) {
                 Cause cause = hasChanged ? Cause.JOINED : Cause.OTHER;
                 group.recentRebalances().add(turn.now(), cause, "", 0);
@@ -78,7 +78,7 @@ final class GroupEpochs {
 
     /** Bumps the epoch after a member was removed. */
     static void bumpEpoch(ConsumerGroup group, Turn<GroupEntry> turn) {
-        bumpEpoch(group, TopicsHash.of(group.groupSubscriptions(), turn.image()), turn);
+        bumpEpoch(group, group.topicsHashOf(turn.image()), turn);
         if (!group.hasMembers()) {
             // The retention period of the group's offsets starts now.
             turn.write(

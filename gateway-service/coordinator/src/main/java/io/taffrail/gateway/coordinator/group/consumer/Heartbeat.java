@@ -33,15 +33,7 @@ public record Heartbeat(
         String clientHost,
         boolean hasClientGeneratedId,
         Predicate<String> isVisible)
-        implements ConsumerRequest<ConsumerHeartbeatResult> {
-
-    public static final int JOIN = 0;
-    public static final int LEAVE = -1;
-
-    /** A static member leaves temporarily, and keeps its partitions for its return. */
-    public static final int LEAVE_STATIC = -2;
-
-    static final int UNCHANGED_MS = -1;
+        implements ConsumerRequest<ConsumerHeartbeatResult>, MemberHeartbeat {
 
     /** For a client that may describe every topic. */
     public Heartbeat(
@@ -73,14 +65,6 @@ public record Heartbeat(
                 clientHost,
                 hasClientGeneratedId,
                 _ -> true);
-    }
-
-    boolean isJoin() {
-        return memberEpoch == JOIN;
-    }
-
-    boolean isLeave() {
-        return memberEpoch == LEAVE || memberEpoch == LEAVE_STATIC;
     }
 
     /** Whether all fields are set, as after an error. The response is then a full one too. */

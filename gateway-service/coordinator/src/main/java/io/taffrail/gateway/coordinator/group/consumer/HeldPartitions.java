@@ -51,11 +51,11 @@ public final class HeldPartitions {
         return epoch;
     }
 
-    HeldPartitions only(PartitionSet kept) {
+    public HeldPartitions only(PartitionSet kept) {
         return kept.equals(partitions) ? this : of(copy(partitions.and(kept)));
     }
 
-    HeldPartitions plus(PartitionSet added, int epoch) {
+    public HeldPartitions plus(PartitionSet added, int epoch) {
         if (added.isEmpty()) {
             return this;
         }

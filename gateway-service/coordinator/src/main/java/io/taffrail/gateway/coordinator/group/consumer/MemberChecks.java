@@ -1,18 +1,20 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
+import io.taffrail.gateway.coordinator.group.GroupType;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that a heartbeat comes from the member that it names (KIP-848, KIP-345). */
-final class MemberChecks {
+public final class MemberChecks {
 
     private MemberChecks() {}
 
     /** The member that the heartbeat refers to, or null for a new member. */
-    static @Nullable ConsumerMember find(ConsumerGroup group, Heartbeat heartbeat) {
+    public static <M extends ReconciledMember> @Nullable M find(
+            ReconciledGroup<M> group, MemberHeartbeat heartbeat) {
         String instanceId = heartbeat.instanceId();
-        ConsumerMember byInstance = instanceId == null ? null : group.staticMember(instanceId);
+        M byInstance = instanceId == null ? null : group.staticMember(instanceId);
         boolean isById = instanceId == null || heartbeat.isJoin();
         return byInstance == null && isById ? group.member(heartbeat.memberId()) : byInstance;
     }
@@ -21,10 +23,10 @@ final class MemberChecks {
      * @param member the result of {@link #find}
      * @param sizeMax the maximum number of members
      */
-    static @Nullable Rejection validate(
-            ConsumerGroup group,
-            Heartbeat heartbeat,
-            @Nullable ConsumerMember member,
+    public static @Nullable Rejection validate(
+            ReconciledGroup<?> group,
+            MemberHeartbeat heartbeat,
+            @Nullable ReconciledMember member,
             int sizeMax) {
         if (member == null) {
             return heartbeat.isJoin() ? validateSize(group, sizeMax) : unknown(heartbeat);
@@ -45,24 +47,28 @@ final class MemberChecks {
             return ConsumerGroupErrors.fencedInstance(
                     heartbeat.memberId(), instanceId, member.id());
         }
-        return validateEpoch(heartbeat, member);
+        return heartbeat.isLeave() ? null : validateEpoch(heartbeat, member);
     }
 
-    private static boolean hasInstanceId(ConsumerMember member, String instanceId) {
-        return instanceId.equals(member.subscription().instanceId());
+    private static boolean hasInstanceId(ReconciledMember member, String instanceId) {
+        return instanceId.equals(member.instanceId());
     }
 
-    private static @Nullable Rejection validateSize(ConsumerGroup group, int sizeMax) {
-        return group.size() < sizeMax ? null : full(sizeMax);
+    private static @Nullable Rejection validateSize(ReconciledGroup<?> group, int sizeMax) {
+        return group.memberCount() < sizeMax ? null : full(group.type(), sizeMax);
     }
 
-    static Rejection full(int sizeMax) {
+    static Rejection full(GroupType type, int sizeMax) {
         return new Rejection(
                 ErrorCode.GROUP_MAX_SIZE_REACHED,
-                "The consumer group has reached its maximum capacity of " + sizeMax + " members.");
+                "The "
+                        + type.wireName()
+                        + " group has reached its maximum capacity of "
+                        + sizeMax
+                        + " members.");
     }
 
-    private static Rejection unknown(Heartbeat heartbeat) {
+    private static Rejection unknown(MemberHeartbeat heartbeat) {
         return heartbeat.instanceId() == null
                 ? ConsumerGroupErrors.unknownMember(heartbeat.groupId(), heartbeat.memberId())
                 : ConsumerGroupErrors.unknownInstance(heartbeat.instanceId());
@@ -80,7 +86,8 @@ final class MemberChecks {
                         + " member.");
     }
 
-    private static @Nullable Rejection validateEpoch(Heartbeat heartbeat, ConsumerMember member) {
+    private static @Nullable Rejection validateEpoch(
+            MemberHeartbeat heartbeat, ReconciledMember member) {
         int received = heartbeat.memberEpoch();
         if (received > member.epoch()) {
             return fenced("greater", received, member.epoch());

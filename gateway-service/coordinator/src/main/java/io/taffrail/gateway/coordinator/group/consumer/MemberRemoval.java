@@ -7,8 +7,10 @@ import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberAssign
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberSubscribed;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberTarget;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerTimer.RevocationTimer;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.GroupRebalances.Cause;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Removes members that leave permanently or temporarily, time out, or end with their gateway. If no
@@ -27,23 +29,13 @@ final class MemberRemoval {
             Heartbeat heartbeat,
             Reply<ConsumerHeartbeatResult> reply,
             Turn<GroupEntry> turn) {
-        ConsumerMember member = MemberChecks.find(group, heartbeat);
-        String instanceId = heartbeat.instanceId();
-        if (member == null) {
-            turn.reject(
-                    reply,
-                    instanceId == null
-                            ? ConsumerGroupErrors.unknownMember(group.id(), heartbeat.memberId())
-                            : ConsumerGroupErrors.unknownInstance(instanceId));
+        ConsumerMember found = MemberChecks.find(group, heartbeat);
+        Rejection rejection = MemberChecks.validate(group, heartbeat, found, Integer.MAX_VALUE);
+        if (rejection != null) {
+            turn.reject(reply, rejection);
             return;
         }
-        if (instanceId != null && !member.id().equals(heartbeat.memberId())) {
-            turn.reject(
-                    reply,
-                    ConsumerGroupErrors.fencedInstance(
-                            heartbeat.memberId(), instanceId, member.id()));
-            return;
-        }
+        ConsumerMember member = Objects.requireNonNull(found, "an unknown member is rejected");
         if (heartbeat.memberEpoch() == Heartbeat.LEAVE_STATIC) {
             turn.write(new MemberAssigned(group.id(), member.id(), member.assignment().away()));
             turn.cancel(new RevocationTimer(group.id(), member.id()));

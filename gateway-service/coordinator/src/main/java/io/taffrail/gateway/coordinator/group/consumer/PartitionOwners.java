@@ -9,16 +9,16 @@ import java.util.UUID;
  * An index of each partition's owner, so that a lookup need not scan all members. A partition is
  * owned by the member that it is assigned to, or by one that has not acknowledged its revocation.
  */
-final class PartitionOwners {
+public final class PartitionOwners {
 
     private final Map<UUID, Map<Integer, String>> partitionOwners = new HashMap<>();
 
-    boolean isFreeFor(String memberId, UUID topicId, int partition) {
+    public boolean isFreeFor(String memberId, UUID topicId, int partition) {
         String holder = partitionOwners.getOrDefault(topicId, Map.of()).get(partition);
         return holder == null || holder.equals(memberId);
     }
 
-    void take(String memberId, PartitionSet partitions) {
+    public void take(String memberId, PartitionSet partitions) {
         partitions.forEach((topicId, p) ->
                 partitionOwners.computeIfAbsent(topicId, _ -> new HashMap<>()).put(p, memberId));
     }
@@ -27,7 +27,7 @@ final class PartitionOwners {
      * Releases only the partitions that the member still owns, because another member's entry may
      * have come first.
      */
-    void release(String memberId, PartitionSet partitions) {
+    public void release(String memberId, PartitionSet partitions) {
         partitions.forEach((topicId, p) -> {
             Map<Integer, String> of = partitionOwners.get(topicId);
             if (of != null && of.remove(p, memberId) && of.isEmpty()) {

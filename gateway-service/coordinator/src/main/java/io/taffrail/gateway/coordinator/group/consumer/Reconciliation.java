@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param owned the partitions that the member reports as owned, or null if it reported none
  * @param isFree whether no other member owns a partition, even pending revocation
  */
-record Reconciliation(
+public record Reconciliation(
         int targetEpoch,
         PartitionSet target,
         @Nullable PartitionSet owned,
         PartitionSet.Filter isFree) {
 
     /** The member's assignment after this heartbeat; unchanged if there is nothing to do. */
-    CurrentAssignment next(CurrentAssignment now) {
+    public CurrentAssignment next(CurrentAssignment now) {
         return switch (now.state()) {
             case STABLE -> now.epoch() == targetEpoch ? now : towards(now, now.epoch());
             case UNREVOKED_PARTITIONS ->

@@ -8,13 +8,13 @@ import io.taffrail.kernel.metadata.TopicImage;
  * counts. It is stored in the log, so that a change is detected even if it happened while the
  * coordinator partition moved. The sum is independent of order, and never changes between versions.
  */
-final class TopicsHash {
+public final class TopicsHash {
 
     private TopicsHash() {}
 
-    static long of(GroupSubscriptions groupSubscriptions, MetadataImage image) {
+    public static long of(Iterable<String> topics, MetadataImage image) {
         long sum = 0;
-        for (String name : groupSubscriptions.topics()) {
+        for (String name : topics) {
             TopicImage topic = image.topic(name);
             if (topic != null) {
                 long id =

@@ -141,11 +141,7 @@ public final class GroupOffsets {
             return;
         }
         GroupMembership membership = group.membership();
-        boolean isOpaque =
-                membership != null
-                        && membership.hasMembers()
-                        && !membership.protocolType().equals("consumer");
-        if (isOpaque) {
+        if (membership != null && membership.hasUnknownSubscription()) {
             turn.reject(
                     reply,
                     ErrorCode.NON_EMPTY_GROUP,

@@ -54,7 +54,7 @@ public final class OffsetExpiry {
 
     private void expire(Group group, Turn<GroupEntry> turn) {
         GroupMembership membership = group.membership();
-        if (membership != null && hasUnknownSubscription(membership)) {
+        if (membership != null && membership.hasUnknownSubscription()) {
             return;
         }
         for (TopicPartition partition : expiredPartitions(group, membership, turn.nowMs())) {
@@ -97,10 +97,6 @@ public final class OffsetExpiry {
                 ? offset.expireTimestampMs()
                 : Math.max(offset.commitTimestampMs(), emptySinceMs)
                         + settings.get().offsetsRetentionMs();
-    }
-
-    private static boolean hasUnknownSubscription(GroupMembership membership) {
-        return membership.hasMembers() && !membership.protocolType().equals("consumer");
     }
 
     private List<TopicPartition> expiredPartitions(
