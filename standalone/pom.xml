@@ -15,10 +15,8 @@
     <dependency><groupId>io.taffrail</groupId><artifactId>broker-service</artifactId><optional>true</optional></dependency>
     <dependency>
       <groupId>io.taffrail</groupId><artifactId>gateway-app</artifactId><optional>true</optional>
-      <!-- Only the generated record classes of Kafka's coordinators are used. -->
+      <!-- Only the record classes and the task assignment of Kafka's coordinators are used. -->
       <exclusions>
-        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId></exclusion>
-        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId></exclusion>
         <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId></exclusion>
         <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId></exclusion>
         <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId></exclusion>

@@ -11,6 +11,7 @@ import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.config.StreamsConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -64,7 +65,9 @@ final class NewerSettingsRules {
     }
 
     private static short levelOf(String name) {
-        return LEVELS.getOrDefault(name, (short) 0);
+        return StreamsConfigs.contains(name)
+                ? RulesLevels.STREAMS_GROUPS
+                : LEVELS.getOrDefault(name, (short) 0);
     }
 
     static Optional<Rejected> downgradeRejection(MetadataImage image, UpdateFeature update) {

@@ -59,6 +59,19 @@ class NewerSettingsRulesTest {
     }
 
     @Test
+    void streamsGroupsHaveSettingsOnlyFromLevel11() {
+        var standbys = set(ConfigResource.group("app"), "streams.num.standby.replicas", "1");
+        given.when(level(10));
+        assertThat(given.rejection(standbys)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+        assertThat(given.rejection(set(ConfigResource.ALL_BROKERS, "group.streams.max.size", "9")))
+                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+
+        given.when(level(11));
+        assertThat(given.when(standbys)).isEqualTo(new Accepted());
+        assertThat(given.rejection(level(10))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
+    }
+
+    @Test
     void level7AcceptsWhatItsOlderControllersAccept() {
         String name = "max.decompressed.message.bytes";
         given.when(level(7));

@@ -56,7 +56,7 @@ class ArchitectureTest {
     void kafkasClassesStayInTheApi() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("..api..", "..clusterclient.kafka..")
+                .resideOutsideOfPackages("..api..", "..clusterclient.kafka..", "..group.topology")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.kafka..")
@@ -86,13 +86,16 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheSchemasOfKafkasCoordinatorAreUsed() {
+    void onlyTopologiesUseMoreThanTheSchemasOfKafkasCoordinator() {
         noClasses()
+                .that()
+                .resideOutsideOfPackage("..group.topology")
                 .should()
                 .dependOnClassesThat(
                         resideInAPackage("org.apache.kafka.coordinator..")
                                 .and(resideOutsideOfPackage("..generated..")))
-                .because("its tools read what we write, and the coordinator is ours")
+                .because(
+                        "its other classes are internal to Kafka, so each upgrade needs a review of their users")
                 .check(CLASSES);
     }
 

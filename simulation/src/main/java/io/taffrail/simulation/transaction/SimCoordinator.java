@@ -84,7 +84,8 @@ public final class SimCoordinator {
         cluster.listen(groups::follow);
         cluster.listen(transactions::follow);
         sockets.serve(
-                CoordinatorHandlers.of(groups, cluster::image, cluster.queueLeaders()),
+                CoordinatorHandlers.of(
+                        groups, cluster::image, cluster.queueLeaders(), cluster::createTopics),
                 cluster::image);
         sockets.serve(
                 CoordinatorHandlers.ofTransactions(

@@ -61,6 +61,7 @@ public final class CoordinatorConfigs {
         offsets(catalogue);
         classicGroups(catalogue);
         consumerGroups(catalogue);
+        StreamsConfigs.addToBroker(catalogue);
     }
 
     private static void offsets(ConfigCatalogue.Builder catalogue) {

@@ -48,12 +48,16 @@ public final class GroupConfigs {
 
     private static final List<Limits> LIMITED =
             Stream.concat(
-                            Stream.of(SESSION_TIMEOUT, HEARTBEAT_INTERVAL),
+                            Stream.of(
+                                    SESSION_TIMEOUT,
+                                    HEARTBEAT_INTERVAL,
+                                    StreamsConfigs.SESSION_TIMEOUT,
+                                    StreamsConfigs.HEARTBEAT_INTERVAL),
                             ShareConfigs.limited().stream())
                     .toList();
 
     private static final ConfigCatalogue CATALOGUE =
-            ShareConfigs.ofGroups()
+            StreamsConfigs.addToGroup(ShareConfigs.ofGroups())
                     .with(
                             UNREAD_ALERTS,
                             ConfigType.BOOLEAN,
@@ -125,7 +129,9 @@ public final class GroupConfigs {
                 return outside;
             }
         }
-        return ShareConfigs.violation(settings, cluster).flatMap(why -> rejected("%s", why));
+        return ShareConfigs.violation(settings, cluster)
+                .or(() -> StreamsConfigs.violation(settings, cluster))
+                .flatMap(why -> rejected("%s", why));
     }
 
     private static Optional<Rejection> outside(
@@ -145,9 +151,7 @@ public final class GroupConfigs {
     }
 
     private static Optional<Rejection> unknown(String name) {
-        return name.startsWith("streams.")
-                ? rejected("%s cannot be set: streams groups are not supported", name)
-                : rejected("%s is not a group setting: check the name", name);
+        return rejected("%s is not a group setting: check the name", name);
     }
 
     private static Optional<Rejection> rejected(String message, Object... values) {

@@ -36,6 +36,9 @@ final class IgnoredConfigs {
             group.consumer.min.assignment.interval.ms INT 0 start
             group.consumer.assignor.offload.enable BOOLEAN true start
             group.coordinator.append.linger.ms INT -1 start
+            group.streams.assignment.interval.ms INT 1000 running
+            group.streams.max.assignment.interval.ms INT 15000 start
+            group.streams.min.assignment.interval.ms INT 0 start
             max.incremental.fetch.session.cache.slots INT 1000 start
             max.request.partition.size.limit INT 2000 start
             offsets.commit.timeout.ms INT 5000 start

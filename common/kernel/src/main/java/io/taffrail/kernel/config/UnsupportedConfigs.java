@@ -128,7 +128,7 @@ final class UnsupportedConfigs {
                             "two-phase commit with an external coordinator is not supported"),
                     new Unsupported(
                             List.of("group.streams."),
-                            "streams groups are not supported; use consumer groups"),
+                            "streams groups have no warm-up tasks or plugins"),
                     new Unsupported(
                             List.of("group.share.", "share."),
                             "brokers manage the state of share groups, and every member reads all partitions"),
@@ -137,7 +137,7 @@ final class UnsupportedConfigs {
                             "create the dead-letter topic with errors.deadletterqueue.group.enable=true"),
                     new Unsupported(
                             List.of("group.coordinator.rebalance.protocols"),
-                            "groups always support the classic and consumer protocols"),
+                            "groups always support the classic, consumer and streams protocols"),
                     new Unsupported(
                             List.of("internal.", "unstable.", "controller.performance."),
                             "it is an internal setting for Kafka development"),

@@ -162,6 +162,9 @@ public record RulesLevels(short min, short max) {
      */
     public static final short CONFLUENT_GUIDS = 11;
 
+    /** From this level on, there are streams groups, whose records older gateways skip. */
+    public static final short STREAMS_GROUPS = 11;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

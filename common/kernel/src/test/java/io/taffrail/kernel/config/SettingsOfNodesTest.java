@@ -172,7 +172,8 @@ class SettingsOfNodesTest {
             value = {
                 "consumer.session.timeout.ms|50|consumer.session.timeout.ms 50 is below group.consumer.min.session.timeout.ms 45000: increase it",
                 "consumer.session.timeout.ms|90000|consumer.session.timeout.ms 90000 is above group.consumer.max.session.timeout.ms 60000: decrease it",
-                "streams.session.timeout.ms|9|streams.session.timeout.ms cannot be set: streams groups are not supported",
+                "streams.session.timeout.ms|9|streams.session.timeout.ms 9 is below group.streams.min.session.timeout.ms 45000: increase it",
+                "streams.num.standby.replicas|3|streams.num.standby.replicas 3 is above group.streams.max.standby.replicas 2: decrease it",
                 "consumer.nap.ms|9|consumer.nap.ms is not a group setting: check the name"
             })
     void aGroupsSettingStaysWithinTheBrokersLimits(String name, String value, String message) {

@@ -97,6 +97,8 @@ final class ApiRules {
                 group(READ, LeaveGroupRequestData.class, LeaveGroupRequestData::groupId));
         rules.put(ApiKeys.CONSUMER_GROUP_HEARTBEAT, GroupRules::heartbeat);
         rules.put(ApiKeys.CONSUMER_GROUP_DESCRIBE, GroupRules::describeConsumerGroups);
+        rules.put(ApiKeys.STREAMS_GROUP_HEARTBEAT, StreamsGroupRules::heartbeat);
+        rules.put(ApiKeys.STREAMS_GROUP_DESCRIBE, StreamsGroupRules::describe);
         // Their handlers check the topics, since sessions outlive a request.
         rules.put(
                 ApiKeys.SHARE_FETCH,

@@ -6,12 +6,15 @@ import static io.taffrail.kernel.access.Operation.DELETE;
 import static io.taffrail.kernel.access.Operation.DESCRIBE;
 import static io.taffrail.kernel.access.Operation.DESCRIBE_CONFIGS;
 
+import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.wire.KeyedLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -26,11 +29,12 @@ import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Authorizes CreateTopics, CreatePartitions and DeleteTopics. */
-final class TopicAccessRules {
+public final class TopicAccessRules {
 
     private static final short DENIED = Errors.TOPIC_AUTHORIZATION_FAILED.code();
     private static final int FIRST_VERSION_WITH_IDS = 6;
@@ -39,13 +43,8 @@ final class TopicAccessRules {
 
     static AuthorizationResult create(AuthorizationContext context) {
         var request = context.request(CreateTopicsRequestData.class);
-        boolean hasClusterPermission = context.access().allowsOnCluster(CREATE);
         AuthorizedParts<CreatableTopic> topics =
-                AuthorizedParts.of(
-                        request.topics(),
-                        topic ->
-                                (hasClusterPermission || context.allowsTopic(CREATE, topic.name()))
-                                        && !lacksSuperUser(context, topic));
+                AuthorizedParts.of(request.topics(), topic -> mayCreate(context, topic));
         if (topics != null) {
             topics.removeDeniedFrom(request.topics());
         }
@@ -65,6 +64,25 @@ final class TopicAccessRules {
                         CreateTopicsResponseData.class,
                         new CreateTopicsResponseData(),
                         completed);
+    }
+
+    /** Why a node must not create the topic on behalf of that caller, or empty. */
+    public static Optional<String> creationDenial(Access access, CreatableTopic topic) {
+        var context =
+                new AuthorizationContext(
+                        new CreateTopicsRequestData(),
+                        ApiKeys.CREATE_TOPICS.latestVersion(),
+                        access,
+                        MetadataImage.EMPTY);
+        return mayCreate(context, topic)
+                ? Optional.empty()
+                : Optional.of(denied(context, topic).errorMessage());
+    }
+
+    private static boolean mayCreate(AuthorizationContext context, CreatableTopic topic) {
+        return (context.access().allowsOnCluster(CREATE)
+                        || context.allowsTopic(CREATE, topic.name()))
+                && !lacksSuperUser(context, topic);
     }
 
     /** Permission to create a topic does not imply permission to read its configuration. */

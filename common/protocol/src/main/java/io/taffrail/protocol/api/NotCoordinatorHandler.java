@@ -41,6 +41,8 @@ public final class NotCoordinatorHandler implements ApiHandler {
                         new NotCoordinatorHandler(ApiKeys.OFFSET_DELETE, 0, 0),
                         new NotCoordinatorHandler(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 0, 1),
                         new NotCoordinatorHandler(ApiKeys.CONSUMER_GROUP_DESCRIBE, 0, 1),
+                        new NotCoordinatorHandler(ApiKeys.STREAMS_GROUP_HEARTBEAT, 0, 1),
+                        new NotCoordinatorHandler(ApiKeys.STREAMS_GROUP_DESCRIBE, 0, 1),
                         new NotCoordinatorHandler(ApiKeys.ADD_PARTITIONS_TO_TXN, 0, 5),
                         new NotCoordinatorHandler(ApiKeys.ADD_OFFSETS_TO_TXN, 0, 4),
                         new NotCoordinatorHandler(ApiKeys.END_TXN, 0, 5),

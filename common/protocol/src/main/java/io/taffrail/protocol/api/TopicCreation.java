@@ -6,10 +6,14 @@ import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.wire.Requester;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Creates topics automatically on first use. The response waits until the topics exist, so that the
@@ -63,6 +67,44 @@ public final class TopicCreation {
                                         TIMEOUT_MS)
                                 : CompletableFuture.completedFuture(false))
                 .thenApply(seen -> null);
+    }
+
+    /**
+     * Creates topics with their own partition counts and settings. The caller has checked the
+     * requester's permissions.
+     *
+     * @return the reason of the first failure, or empty if the controller has all topics
+     */
+    public CompletableFuture<Optional<String>> createConfigured(
+            List<CreatableTopic> topics, Requester requester) {
+        var request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
+        request.topics().addAll(topics);
+        return link.sendFor(
+                        requester,
+                        request,
+                        NodeClient.HIGHEST_COMMON,
+                        TIMEOUT_MS,
+                        CreateTopicsResponseData.class)
+                .handle((response, failure) ->
+                        failure == null
+                                ? firstError(response)
+                                : Optional.of(
+                                        "the controller did not respond, and the creation will be retried"));
+    }
+
+    private static Optional<String> firstError(CreateTopicsResponseData response) {
+        return response.topics().stream()
+                .filter(topic ->
+                        topic.errorCode() != Errors.NONE.code()
+                                && topic.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code())
+                .map(topic ->
+                        "cannot create %s: %s"
+                                .formatted(
+                                        topic.name(),
+                                        Objects.requireNonNullElse(
+                                                topic.errorMessage(),
+                                                Errors.forCode(topic.errorCode()).message())))
+                .findFirst();
     }
 
     private static boolean createdAny(CreateTopicsResponseData response) {

@@ -35,6 +35,7 @@ public final class ApiVersionsHandler implements ApiHandler {
         private static final String TRANSACTION_VERSION = "transaction.version";
 
         private static final String SHARE_VERSION = "share.version";
+        private static final String STREAMS_VERSION = "streams.version";
 
         /** Each transaction has an epoch of its own (KIP-890). */
         private static final short TRANSACTION_VERSION_2 = 2;
@@ -44,7 +45,7 @@ public final class ApiVersionsHandler implements ApiHandler {
 
         /**
          * The rules levels that this build supports, and the cluster's current level. Kafka's
-         * transaction.version and share.version are derived from it.
+         * transaction.version, share.version and streams.version are derived from it.
          */
         public static Features of(MetadataImage image) {
             RulesLevels supported = RulesLevels.SUPPORTED;
@@ -62,7 +63,12 @@ public final class ApiVersionsHandler implements ApiHandler {
                                     SHARE_VERSION,
                                     (short) 0,
                                     (short) 1,
-                                    (short) (level >= RulesLevels.QUEUES ? 1 : 0))));
+                                    (short) (level >= RulesLevels.QUEUES ? 1 : 0)),
+                            new Level(
+                                    STREAMS_VERSION,
+                                    (short) 0,
+                                    (short) 1,
+                                    (short) (level >= RulesLevels.STREAMS_GROUPS ? 1 : 0))));
         }
     }
 

@@ -21,6 +21,7 @@ import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,7 @@ final class ResponseSizes {
             case DescribeConfigsRequestData configs -> keepFirst(configs.resources(), each -> each);
             case DescribeGroupsRequestData groups -> keepFirst(groups.groups(), id -> id);
             case ConsumerGroupDescribeRequestData groups -> keepFirst(groups.groupIds(), id -> id);
+            case StreamsGroupDescribeRequestData groups -> keepFirst(groups.groupIds(), id -> id);
             case ShareGroupDescribeRequestData groups -> keepFirst(groups.groupIds(), id -> id);
             case DescribeTransactionsRequestData ids -> keepFirst(ids.transactionalIds(), id -> id);
             case OffsetFetchRequestData offsets ->
@@ -134,6 +136,7 @@ final class ResponseSizes {
             case DescribeGroupsRequestData _,
                     ConsumerGroupDescribeRequestData _,
                     ShareGroupDescribeRequestData _,
+                    StreamsGroupDescribeRequestData _,
                     DescribeShareGroupOffsetsRequestData _,
                     DescribeProducersRequestData _,
                     ListGroupsRequestData _,
@@ -159,6 +162,7 @@ final class ResponseSizes {
                     SASL_AUTHENTICATE,
                     HEARTBEAT,
                     CONSUMER_GROUP_HEARTBEAT,
+                    STREAMS_GROUP_HEARTBEAT,
                     JOIN_GROUP,
                     SYNC_GROUP,
                     LEAVE_GROUP,

@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ApiRulesTest {
 
     /**
-     * APIs that no listener serves: transactions, streams groups, and those that only Kafka's
-     * brokers send.
+     * APIs that no listener serves: transactions, topology descriptions, and those that only
+     * Kafka's brokers send.
      */
     private static final Set<ApiKeys> PENDING =
             EnumSet.of(
@@ -66,8 +66,6 @@ class ApiRulesTest {
                     ApiKeys.WRITE_SHARE_GROUP_STATE,
                     ApiKeys.DELETE_SHARE_GROUP_STATE,
                     ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY,
-                    ApiKeys.STREAMS_GROUP_HEARTBEAT,
-                    ApiKeys.STREAMS_GROUP_DESCRIBE,
                     ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE);
 
     @Test
@@ -110,7 +108,7 @@ class ApiRulesTest {
                 new ApiHandler() {
                     @Override
                     public ApiRange range() {
-                        return ApiRange.of(ApiKeys.STREAMS_GROUP_HEARTBEAT, 0, 0);
+                        return ApiRange.of(ApiKeys.PUSH_TELEMETRY, 0, 0);
                     }
 
                     @Override
@@ -121,7 +119,7 @@ class ApiRulesTest {
 
         assertThatThrownBy(() -> ApiAuthorizer.wrap(List.of(unruled), () -> MetadataImage.EMPTY))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("StreamsGroupHeartbeat")
+                .hasMessageContaining("PushTelemetry")
                 .hasMessageContaining("ApiRules");
     }
 

@@ -56,6 +56,8 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteReque
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopicCollection;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UnregisterControllerRequestData;
@@ -162,6 +164,18 @@ final class RuledRequests {
                         TOPIC_AUTHORIZATION_FAILED,
                         "READ GROUP shop",
                         "DESCRIBE TOPIC orders"),
+                row(
+                        1,
+                        RuledRequests::streamsJoin,
+                        TOPIC_AUTHORIZATION_FAILED,
+                        "READ GROUP shop",
+                        "DESCRIBE TOPIC orders",
+                        "DESCRIBE TOPIC shop-log"),
+                row(
+                        1,
+                        () -> new StreamsGroupDescribeRequestData().setGroupIds(List.of("shop")),
+                        GROUP_AUTHORIZATION_FAILED,
+                        "DESCRIBE GROUP shop"),
                 row(
                         0,
                         () -> new ConsumerGroupDescribeRequestData().setGroupIds(List.of("shop")),
@@ -305,5 +319,18 @@ final class RuledRequests {
                                         .setRequestData(ByteBuffer.allocate(0))
                                         .setClientHostAddress(new byte[4]),
                         onCluster(CLUSTER_ACTION)));
+    }
+
+    private static StreamsGroupHeartbeatRequestData streamsJoin() {
+        var changelog = new StreamsGroupHeartbeatRequestData.TopicInfo().setName("shop-log");
+        var subtopology =
+                new StreamsGroupHeartbeatRequestData.Subtopology()
+                        .setSourceTopics(List.of("orders"))
+                        .setStateChangelogTopics(List.of(changelog));
+        return new StreamsGroupHeartbeatRequestData()
+                .setGroupId("shop")
+                .setTopology(
+                        new StreamsGroupHeartbeatRequestData.Topology()
+                                .setSubtopologies(List.of(subtopology)));
     }
 }

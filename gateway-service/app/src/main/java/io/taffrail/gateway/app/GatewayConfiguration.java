@@ -199,7 +199,11 @@ public class GatewayConfiguration {
             NodeSecurity gatewaySecurity) {
         var coordinators =
                 new ArrayList<>(
-                        CoordinatorHandlers.of(groups, cluster::image, cluster.queueLeaders()));
+                        CoordinatorHandlers.of(
+                                groups,
+                                cluster::image,
+                                cluster.queueLeaders(),
+                                cluster::createTopics));
         coordinators.addAll(
                 CoordinatorHandlers.ofTransactions(
                         transactions,

@@ -380,6 +380,7 @@ final class CoordinatorPartition<Q extends CoordinatorRequest<?>, E> {
         if (replay == Replay.COMPLETE) {
             replay = Replay.STARTED;
             seen = ports.image().get();
+            memory.countUnwritten(machine.unwrittenBytes());
             loop.run(() -> machine.onLoaded(turn));
             if (!isActive()) {
                 return;

@@ -51,7 +51,9 @@ final class MemoryCoordinators {
         var transactions = new TransactionCoordinator(ports.get(), cluster.markers(), settings);
         cluster.listen(groups::follow);
         cluster.listen(transactions::follow);
-        router.add(CoordinatorHandlers.of(groups, cluster::image, cluster.queueLeaders()));
+        router.add(
+                CoordinatorHandlers.of(
+                        groups, cluster::image, cluster.queueLeaders(), cluster::createTopics));
         router.add(
                 CoordinatorHandlers.ofTransactions(
                         transactions,

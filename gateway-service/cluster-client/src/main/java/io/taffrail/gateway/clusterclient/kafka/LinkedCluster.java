@@ -31,13 +31,16 @@ import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.link.LinkConfig;
 import io.taffrail.protocol.security.NodeSecurity;
+import io.taffrail.protocol.wire.Requester;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,6 +155,12 @@ public final class LinkedCluster implements ClusterMetadata, AuthorizedClients, 
     /** See {@link TopicCreation#create(java.util.Collection)}. */
     public CompletableFuture<Void> createInternalTopic(String name) {
         return new TopicCreation(started()).create(List.of(name));
+    }
+
+    /** See {@link TopicCreation#createConfigured}. */
+    public CompletableFuture<Optional<String>> createTopics(
+            List<CreatableTopic> topics, Requester requester) {
+        return new TopicCreation(started()).createConfigured(topics, requester);
     }
 
     public WirePartitions partitions() {

@@ -14,6 +14,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupCurrentMemberAssignmentValue;
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions;
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupTargetAssignmentMemberValue;
+import org.jspecify.annotations.Nullable;
 
 /** A member's target and current assignments: version 0 of the ConsumerGroup…Assignment… values. */
 final class AssignmentRecords {
@@ -77,14 +78,22 @@ final class AssignmentRecords {
     private static HeldPartitions held(List<TopicPartitions> topics, int memberEpoch) {
         Map<UUID, Map<Integer, Integer>> held = new HashMap<>();
         for (TopicPartitions topic : topics) {
-            List<Integer> epochs = topic.assignmentEpochs();
-            Map<Integer, Integer> byPartition = new HashMap<>();
-            for (int i = 0; i < topic.partitions().size(); i++) {
-                boolean isKnown = epochs != null && i < epochs.size();
-                byPartition.put(topic.partitions().get(i), isKnown ? epochs.get(i) : memberEpoch);
-            }
-            held.put(WireIds.java(topic.topicId()), byPartition);
+            held.put(
+                    WireIds.java(topic.topicId()),
+                    epochs(topic.partitions(), topic.assignmentEpochs(), memberEpoch));
         }
         return HeldPartitions.of(held);
+    }
+
+    /** The assignment epoch of each partition, or the member's epoch where the record has none. */
+    static Map<Integer, Integer> epochs(
+            List<Integer> partitions, @Nullable List<Integer> epochs, int memberEpoch) {
+        Map<Integer, Integer> byPartition = new HashMap<>();
+        for (int i = 0; i < partitions.size(); i++) {
+            byPartition.put(
+                    partitions.get(i),
+                    epochs != null && i < epochs.size() ? epochs.get(i) : memberEpoch);
+        }
+        return byPartition;
     }
 }

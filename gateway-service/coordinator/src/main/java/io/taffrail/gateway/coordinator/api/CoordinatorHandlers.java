@@ -19,7 +19,10 @@ public final class CoordinatorHandlers {
     private CoordinatorHandlers() {}
 
     public static List<ApiHandler> of(
-            GroupRequestRouter coordinator, Supplier<MetadataImage> image, QueueLeaders queues) {
+            GroupRequestRouter coordinator,
+            Supplier<MetadataImage> image,
+            QueueLeaders queues,
+            StreamsTopicCreation.Creator topics) {
         var shareOffsets = new ShareOffsetHandlers(coordinator, image, queues);
         List<ApiHandler> ofConsumers =
                 List.of(
@@ -30,6 +33,9 @@ public final class CoordinatorHandlers {
                         new DescribeGroupsHandler(coordinator),
                         new ConsumerGroupHeartbeatHandler(coordinator),
                         new ConsumerGroupDescribeHandler(coordinator, image),
+                        new StreamsGroupHeartbeatHandler(
+                                coordinator, new StreamsTopicCreation(topics)),
+                        new StreamsGroupDescribeHandler(coordinator),
                         new OffsetCommitHandler(coordinator, image),
                         new OffsetFetchHandler(coordinator, image),
                         new OffsetDeleteHandler(coordinator, image),

@@ -12,6 +12,7 @@ import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
 import io.taffrail.gateway.coordinator.group.share.ShareLimits;
+import io.taffrail.gateway.coordinator.group.streams.StreamsSettings;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -58,6 +59,7 @@ public final class GroupCoordinator implements GroupRequestRouter, LocalGroups, 
                                 new GroupMachine(
                                         () -> settings,
                                         groupId -> ShareLimits.of(configs, groupId),
+                                        groupId -> StreamsSettings.of(configs, groupId),
                                         positions::onExpired),
                         new GroupRecords(),
                         () -> batchBytesMax);

@@ -7,6 +7,7 @@ import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetCommitted;
 import io.taffrail.gateway.coordinator.group.offsets.PendingOffsetChanged;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry;
+import io.taffrail.gateway.coordinator.group.streams.StreamsEntry;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public final class GroupRecords implements CoordinatorRecordCodec<GroupEntry> {
             case ClassicEntry classic -> ClassicRecords.key(classic);
             case ConsumerEntry consumer -> ConsumerRecords.key(consumer);
             case ShareEntry share -> ShareRecords.key(share);
+            case StreamsEntry streams -> StreamsRecords.key(streams);
             default -> throw new IllegalArgumentException("no record type for " + entry);
         };
     }
@@ -37,6 +39,7 @@ public final class GroupRecords implements CoordinatorRecordCodec<GroupEntry> {
             case ClassicEntry classic -> ClassicRecords.value(classic);
             case ConsumerEntry consumer -> ConsumerRecords.value(consumer);
             case ShareEntry share -> ShareRecords.value(share);
+            case StreamsEntry streams -> StreamsRecords.value(streams);
             default -> throw new IllegalArgumentException("no record type for " + entry);
         };
     }
@@ -50,7 +53,10 @@ public final class GroupRecords implements CoordinatorRecordCodec<GroupEntry> {
             case ShareRecords.MEMBER, ShareRecords.EPOCH, ShareRecords.TOPICS ->
                     ShareRecords.read(type, key, value);
             case ClassicRecords.TYPE -> ClassicRecords.read(key, value);
-            default -> ConsumerRecords.has(type) ? ConsumerRecords.read(type, key, value) : null;
+            default ->
+                    ConsumerRecords.has(type)
+                            ? ConsumerRecords.read(type, key, value)
+                            : StreamsRecords.read(type, key, value);
         };
     }
 }

@@ -4,7 +4,8 @@ package io.taffrail.gateway.coordinator.group;
 public enum GroupType {
     CLASSIC("classic"),
     CONSUMER("consumer"),
-    SHARE("share");
+    SHARE("share"),
+    STREAMS("streams");
 
     private final String wireName;
 

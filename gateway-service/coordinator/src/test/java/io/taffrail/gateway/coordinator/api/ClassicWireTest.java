@@ -99,7 +99,8 @@ class ClassicWireTest {
     @BeforeEach
     void start() throws Exception {
         var router =
-                new ApiRouter().add(CoordinatorHandlers.of(shard, () -> MetadataImage.EMPTY, null));
+                new ApiRouter()
+                        .add(CoordinatorHandlers.of(shard, () -> MetadataImage.EMPTY, null, null));
         router.add(
                 List.of(
                         new ApiVersionsHandler(

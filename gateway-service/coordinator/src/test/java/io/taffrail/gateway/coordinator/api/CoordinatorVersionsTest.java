@@ -28,7 +28,8 @@ class CoordinatorVersionsTest {
     @Test
     void nodesWithoutCoordinatorsAdvertiseTheSameVersions() {
         Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
-        var coordinating = new ArrayList<>(CoordinatorHandlers.of(new NoShards(), image, null));
+        var coordinating =
+                new ArrayList<>(CoordinatorHandlers.of(new NoShards(), image, null, null));
         coordinating.addAll(
                 CoordinatorHandlers.ofTransactions(
                         null,

@@ -3,12 +3,14 @@ package io.taffrail.gateway.coordinator.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.group.assign.Assignor;
+import io.taffrail.gateway.coordinator.group.streams.StreamsSettings;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.CoordinatorConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,12 +29,27 @@ class GroupSettingsTest {
     void everyCoordinatorSettingHasAnEffect() {
         var without = new TreeSet<String>();
         for (ConfigKey key : CoordinatorConfigs.all()) {
-            if (settings(group("46000"), Map.of(key.name(), otherValue(key)))
-                    .equals(settings(group("46000"), Map.of()))) {
+            // Streams groups have only one assignor.
+            if (!key.name().equals("group.streams.assignors")
+                    && effects(Map.of(key.name(), otherValue(key))).equals(effects(Map.of()))) {
                 without.add(key.name());
             }
         }
         assertThat(without).containsExactlyInAnyOrderElementsOf(OF_THE_TOPIC);
+    }
+
+    private static List<Object> effects(Map<String, String> properties) {
+        var app = ConfigResource.group("app");
+        MetadataImage image =
+                group("46000")
+                        .evolve(new ConfigChanged(app, "streams.session.timeout.ms", "60000"), 3)
+                        .evolve(new ConfigChanged(app, "streams.heartbeat.interval.ms", "15000"), 4)
+                        .evolve(new ConfigChanged(app, "streams.num.standby.replicas", "3"), 5);
+        var configs = new EffectiveConfigs(image, 1, properties);
+        return List.of(
+                GroupSettings.of(configs),
+                StreamsSettings.of(configs, "app"),
+                StreamsSettings.of(configs, "other"));
     }
 
     private static String otherValue(ConfigKey key) {
@@ -43,6 +60,11 @@ class GroupSettingsTest {
             case CoordinatorConfigs.CONSUMER_MIN_HEARTBEAT_INTERVAL_MS -> "11000";
             case CoordinatorConfigs.CONSUMER_MAX_HEARTBEAT_INTERVAL_MS -> "9000";
             case CoordinatorConfigs.CONSUMER_MAX_SESSION_TIMEOUT_MS -> "45500";
+            case "group.streams.session.timeout.ms",
+                    "group.streams.min.session.timeout.ms",
+                    "group.streams.heartbeat.interval.ms",
+                    "group.streams.min.heartbeat.interval.ms" ->
+                    "50000";
             default -> "7";
         };
     }

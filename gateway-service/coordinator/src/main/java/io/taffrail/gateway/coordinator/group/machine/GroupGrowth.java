@@ -14,6 +14,8 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTransaction;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
+import io.taffrail.gateway.coordinator.group.streams.StreamsGroup;
+import io.taffrail.gateway.coordinator.group.streams.StreamsHeartbeat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ final class GroupGrowth {
                     new Growth(hasHadMembers, 0);
             case ShareRequest.Heartbeat beat when beat.topicNames() != null ->
                     new Growth(hasHadMembers, 0);
+            case StreamsHeartbeat beat -> beat.growth(group == null ? null : group.membership());
             case ShareRequest.Register _ -> new Growth(hasHadMembers, 0);
             case Join join -> new Growth(hasHadMembers, MEMBER_BYTES + bytesOf(join.protocols()));
             case Sync sync when !sync.assignments().isEmpty() ->
@@ -57,6 +60,9 @@ final class GroupGrowth {
      * A classic member is written only when its rebalance completes, and with one protocol only.
      */
     static long unwrittenBytes(@Nullable Group group) {
+        if (group != null && group.membership() instanceof StreamsGroup streams) {
+            return streams.unwrittenBytes();
+        }
         if (group == null || !(group.membership() instanceof ClassicGroup classic)) {
             return 0;
         }

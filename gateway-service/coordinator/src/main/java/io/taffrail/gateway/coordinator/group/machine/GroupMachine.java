@@ -18,6 +18,7 @@ import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerProtocol;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerRequest;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerTimer;
+import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
 import io.taffrail.gateway.coordinator.group.convert.OnlineMigration;
 import io.taffrail.gateway.coordinator.group.offsets.GroupOffsets;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetCommitted;
@@ -31,6 +32,12 @@ import io.taffrail.gateway.coordinator.group.share.ShareGroup;
 import io.taffrail.gateway.coordinator.group.share.ShareLimits;
 import io.taffrail.gateway.coordinator.group.share.ShareProtocol;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
+import io.taffrail.gateway.coordinator.group.streams.StreamsEntry;
+import io.taffrail.gateway.coordinator.group.streams.StreamsHeartbeat;
+import io.taffrail.gateway.coordinator.group.streams.StreamsProtocol;
+import io.taffrail.gateway.coordinator.group.streams.StreamsRequest;
+import io.taffrail.gateway.coordinator.group.streams.StreamsSettings;
+import io.taffrail.gateway.coordinator.group.streams.StreamsTimer;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -54,21 +61,27 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
     private final ClassicProtocol classic;
     private final ConsumerProtocol consumer;
     private final ShareProtocol share;
+    private final StreamsProtocol streams;
     private final GroupOffsets offsets;
     private final OffsetExpiry expiry;
     private final PositionHistory history;
 
-    /** Share groups have the default settings. */
+    /** Share and streams groups have the default settings. */
     public GroupMachine(Supplier<GroupSettings> settings) {
         this(
                 settings,
                 groupId ->
-                        ShareLimits.of(EffectiveConfigs.ofCluster(MetadataImage.EMPTY), groupId));
+                        StreamsSettings.of(
+                                EffectiveConfigs.ofCluster(MetadataImage.EMPTY), groupId));
     }
 
     public GroupMachine(
-            Supplier<GroupSettings> settings, Function<String, ShareLimits> shareLimits) {
-        this(settings, shareLimits, _ -> {});
+            Supplier<GroupSettings> settings, Function<String, StreamsSettings> streamsSettings) {
+        this(
+                settings,
+                groupId -> ShareLimits.of(EffectiveConfigs.ofCluster(MetadataImage.EMPTY), groupId),
+                streamsSettings,
+                _ -> {});
     }
 
     /**
@@ -77,7 +90,9 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
     public GroupMachine(
             Supplier<GroupSettings> settings,
             Function<String, ShareLimits> shareLimits,
+            Function<String, StreamsSettings> streamsSettings,
             Consumer<Expired> onExpired) {
+        streams = new StreamsProtocol(groups, streamsSettings);
         share = new ShareProtocol(groups, shareLimits);
         classic = new ClassicProtocol(groups, settings);
         consumer =
@@ -101,6 +116,17 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
             case ConsumerRequest<?> request when shared != null ->
                     turn.reject(
                             call.replyTo(request), shared.mismatch(ErrorCode.GROUP_ID_NOT_FOUND));
+            case StreamsRequest<?> request when shared != null ->
+                    turn.reject(
+                            call.replyTo(request), shared.mismatch(ErrorCode.GROUP_ID_NOT_FOUND));
+            case StreamsRequest<?> request -> streams.handle(call, request, turn);
+            case Heartbeat beat when streams.serves(beat.groupId()) ->
+                    turn.reject(
+                            call.replyTo(beat),
+                            ErrorCode.GROUP_ID_NOT_FOUND,
+                            "group "
+                                    + beat.groupId()
+                                    + " is a streams group: use another group id");
             case ClassicRequest<?> request -> {
                 if (consumer.serves(request.groupId())) {
                     consumer.handleClassic(call, request, turn);
@@ -116,6 +142,7 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
         }
         if (call.request() instanceof ClassicRequest.Join
                 || call.request() instanceof ClassicRequest.Leave
+                || call.request() instanceof StreamsHeartbeat
                 || call.request() instanceof ConsumerRequest<?>) {
             recount(call.request().groupId());
         }
@@ -149,6 +176,7 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
             }
             case ConsumerTimer consumerTimer -> consumer.expire(consumerTimer, turn);
             case ShareProtocol.SessionEnds session -> share.expire(session, turn);
+            case StreamsTimer streamsTimer -> streams.expire(streamsTimer, turn);
             case OffsetTimer _ -> expiry.expire(turn);
             default -> throw new IllegalArgumentException("no protocol sets " + timer);
         }
@@ -160,6 +188,10 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
             case ClassicEntry classicEntry -> classic.replay(classicEntry);
             case ConsumerEntry consumerEntry -> consumer.replay(consumerEntry);
             case ShareEntry shareEntry -> share.replay(shareEntry);
+            case StreamsEntry streamsEntry -> {
+                streams.replay(streamsEntry);
+                recount(entry.groupId());
+            }
             case OffsetCommitted committed -> {
                 history.onCommit(committed);
                 offsets.replay(committed);
@@ -174,6 +206,7 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
         classic.onLoaded(turn);
         consumer.onLoaded(turn);
         share.onLoaded(turn);
+        streams.onLoaded(turn);
         expiry.onLoaded(turn);
     }
 

@@ -12,6 +12,7 @@ import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Delete;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
+import io.taffrail.gateway.coordinator.group.streams.StreamThread;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +54,43 @@ class CompactedHistoryTest {
         for (int step = 0; step < STEPS; step++) {
             step(random, areCooperative);
         }
+        assertCompactionsLoadAlike(seed, random);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void soDoesAGroupThatChangesBetweenTheClassicAndStreamsProtocols(long seed) {
+        var random = new Random(seed);
+        group.allowStreams();
+        for (int round = 0; round < 3; round++) {
+            commit(MixedGroup.GROUP, random);
+            ClassicConsumer classic = group.eager("c" + round);
+            classic.join();
+            group.settle();
+            assertCompactionsLoadAlike(seed, random);
+            classic.leave();
+            group.forget(classic);
+
+            var threads =
+                    Stream.of("a", "b", "c")
+                            .map(id ->
+                                    new StreamThread(
+                                            group.shard,
+                                            MixedGroup.GROUP,
+                                            id,
+                                            id,
+                                            MixedGroup.TOPIC))
+                            .toList();
+            for (int step = 0; step < 10; step++) {
+                threads.get(random.nextInt(threads.size())).beat().value();
+                group.shard.advance(1_000);
+            }
+            assertCompactionsLoadAlike(seed, random);
+            threads.forEach(each -> each.send(-1));
+        }
+    }
+
+    private void assertCompactionsLoadAlike(long seed, Random random) {
         List<GroupEntry> log = group.shard.log();
         GroupMachine whole = loaded(log);
         for (int i = 0; i < COMPACTIONS; i++) {

@@ -31,6 +31,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,6 +60,16 @@ final class MixedGroup {
 
     MixedGroup() {
         change(new TopicCreated(new TopicImage(TOPIC_ID, TOPIC, false, partitions(0, PARTITIONS))));
+    }
+
+    /** Raises the level, and creates the changelog of {@code StreamThread}. */
+    void allowStreams() {
+        change(
+                new MetadataEvent.FeatureLevelChanged(
+                        RulesLevels.FEATURE, RulesLevels.STREAMS_GROUPS));
+        change(
+                new TopicCreated(
+                        new TopicImage(new UUID(9, 9), "log", false, partitions(0, PARTITIONS))));
     }
 
     MixedGroup under(MigrationPolicy policy, int classicMax, int consumerMax) {
