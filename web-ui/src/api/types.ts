@@ -314,6 +314,8 @@ export interface GroupMember {
   host: Maybe<string>;
   instanceId: Maybe<string>;
   assigned: Record<string, number[]>;
+  /** Only in a streams group, whose members are the threads of its instances. */
+  tasks?: Maybe<{ processId: string; endpoint: Maybe<string>; active: string[]; standby: string[] }>;
 }
 
 export interface GroupPartition {

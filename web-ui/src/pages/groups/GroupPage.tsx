@@ -17,6 +17,7 @@ import { type Live, useLive } from "../../live/useLive";
 import { ProblemList } from "../overview/ProblemList";
 import { MEASURED_GROUPS_MAX } from "./GroupsNotMeasured";
 import { GroupMembers, GroupPositions } from "./GroupTables";
+import { GroupTasks } from "./GroupTasks";
 import styles from "./Groups.module.css";
 import { groupSignal, groupStateWords, isMirrored } from "./groupState";
 import { Losses } from "./Losses";
@@ -44,6 +45,8 @@ export function longestLag({ partitions, complete }: Pick<GroupDetail, "partitio
 function standingWords(group: GroupDetail): string {
   if (isMirrored(group))
     return "The mirror copies this group's offsets from the source. Run its consumers and change its offsets there, until the promotion.";
+  if (group.state === "NotReady")
+    return "The application has no tasks, because a topic is missing or has the wrong partition count. Its log names the topic.";
   if (group.hasHiddenTopics === true)
     return "The group also reads topics that you may not describe, so its lag is unknown.";
   if (group.complete === false) return "The lag is unknown, because a partition is unavailable.";
@@ -167,6 +170,7 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
           </Panel>
         </div>
         <GroupPositions group={about} onAction={(action, row) => setChosen({ action, row })} />
+        {about.protocol === "streams" && members > 0 && <GroupTasks group={about} />}
         <GroupMembers group={about} />
       </div>
       {dialog === "reset" && <ResetOffsets group={about} clusterId={clusterId} onClose={() => setDialog(null)} />}

@@ -1,10 +1,11 @@
 import type { GroupDetail } from "../../api/types";
 import type { Signal } from "../../design/Status";
 
-// Kafka's group states in both protocols, regardless of spelling.
+// Kafka's group states in all protocols, regardless of spelling.
 const STATES: Record<string, { signal: Signal; words: string }> = {
   stable: { signal: "ok", words: "stable" },
   empty: { signal: "off", words: "no consumers" },
+  notready: { signal: "warn", words: "waiting for topics" },
   assigning: { signal: "warn", words: "assigning" },
   reconciling: { signal: "warn", words: "reconciling" },
   preparingrebalance: { signal: "warn", words: "rebalancing" },

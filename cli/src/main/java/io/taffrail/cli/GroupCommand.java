@@ -36,6 +36,8 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -260,8 +262,19 @@ final class GroupCommand {
 
     private static ConsumerGroupDescription group(Admin admin, String name) {
         var options = new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true);
-        return Objects.requireNonNull(
-                Futures.get(admin.describeConsumerGroups(List.of(name), options).all()).get(name));
+        try {
+            return Objects.requireNonNull(
+                    Futures.get(admin.describeConsumerGroups(List.of(name), options).all())
+                            .get(name));
+        } catch (GroupIdNotFoundException notFound) {
+            try {
+                var request = StreamsGroups.request(admin, List.of(name), null).get(name);
+                return StreamsGroups.asConsumers(
+                        admin, Futures.get(Objects.requireNonNull(request)));
+            } catch (GroupIdNotFoundException | UnsupportedVersionException _) {
+                throw notFound;
+            }
+        }
     }
 
     private static Map<TopicPartition, MemberDescription> readers(ConsumerGroupDescription group) {

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -145,6 +146,13 @@ final class Overviews {
                                         groups.keySet(),
                                         new DescribeConsumerGroupsOptions().timeoutMs(TIMEOUT_MS))
                                 .describedGroups());
+        List<String> ofStreams =
+                groups.values().stream()
+                        .filter(group -> group.type().orElse(null) == GroupType.STREAMS)
+                        .map(GroupListing::groupId)
+                        .toList();
+        available(StreamsGroups.request(admin, ofStreams, TIMEOUT_MS))
+                .forEach((id, group) -> described.put(id, StreamsGroups.asConsumers(admin, group)));
         var requested =
                 admin.listConsumerGroupOffsets(
                         groups.keySet().stream()

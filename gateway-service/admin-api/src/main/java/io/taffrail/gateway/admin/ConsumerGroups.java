@@ -53,7 +53,9 @@ public final class ConsumerGroups {
                 case CallResult.Success<Description> given -> found.add(visible(given.value()));
                 case CallResult.Failure<Description> rejected -> {
                     Rejection why = rejected.rejected();
-                    if (why.reason() != ErrorCode.GROUP_ID_NOT_FOUND) {
+                    // A streams group is hidden if one of its topics is.
+                    if (why.reason() != ErrorCode.GROUP_ID_NOT_FOUND
+                            && why.reason() != ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
                         throw new ProblemException(Cluster.problem(why));
                     }
                 }

@@ -59,7 +59,7 @@ public interface GroupAdmin {
      * A group in a list.
      *
      * @param state Kafka's state name, such as {@code Stable}
-     * @param type Kafka's group type: classic or consumer
+     * @param type Kafka's group type: classic, consumer or streams
      * @param protocolType {@code consumer}, or empty for a group that only commits offsets
      */
     record Listed(String group, String state, String type, String protocolType) {}
@@ -69,8 +69,8 @@ public interface GroupAdmin {
      *
      * @param assignor the partition assignor; empty if none is selected
      * @param coordinator the node that responded, or -1
-     * @param epoch the epoch of a KIP-848 group; -1 for a classic group, whose generation is not
-     *     reported
+     * @param epoch the epoch of a consumer or streams group; -1 for a classic group, whose
+     *     generation is not reported
      */
     record Description(
             String group,
@@ -108,20 +108,43 @@ public interface GroupAdmin {
      *
      * @param instanceId its static instance id (KIP-345), or null
      * @param clientHost the address that it connected from
+     * @param tasks null outside a streams group
      */
     record Member(
             String id,
             @Nullable String instanceId,
             String clientId,
             String clientHost,
-            Set<TopicPartition> assigned) {
+            Set<TopicPartition> assigned,
+            @Nullable Tasks tasks) {
+        public Member(
+                String id,
+                @Nullable String instanceId,
+                String clientId,
+                String clientHost,
+                Set<TopicPartition> assigned) {
+            this(id, instanceId, clientId, clientHost, assigned, null);
+        }
 
         Member withTopics(Predicate<String> isKept) {
             Set<TopicPartition> kept =
                     assigned.stream()
                             .filter(partition -> isKept.test(partition.topic()))
                             .collect(Collectors.toSet());
-            return new Member(id, instanceId, clientId, clientHost, kept);
+            return new Member(id, instanceId, clientId, clientHost, kept, tasks);
         }
     }
+
+    /**
+     * The tasks of a stream thread, named as in the logs of Kafka Streams: {@code 0_3} is partition
+     * 3 of subtopology 0.
+     *
+     * @param processId shared by the threads of an instance
+     * @param endpoint {@code application.server}, or null
+     */
+    record Tasks(
+            String processId,
+            @Nullable String endpoint,
+            List<String> active,
+            List<String> standby) {}
 }

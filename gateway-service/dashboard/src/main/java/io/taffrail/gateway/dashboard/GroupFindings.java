@@ -10,6 +10,7 @@ import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,11 @@ final class GroupFindings {
                                             time,
                                             isClassic
                                                     ? "session.timeout.ms"
-                                                    : "group.consumer.session.timeout.ms");
+                                                    : "group."
+                                                            + description
+                                                                    .type()
+                                                                    .toLowerCase(Locale.ROOT)
+                                                            + ".session.timeout.ms");
                     case POLL_TIMEOUT ->
                             ("Last cause: %s took longer than %s between polls. Reduce max.poll.records, or increase"
                                             + " max.poll.interval.ms.")

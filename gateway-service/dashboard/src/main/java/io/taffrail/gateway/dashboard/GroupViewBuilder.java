@@ -101,7 +101,11 @@ final class GroupViewBuilder {
             members.put(
                     member.id(),
                     new Member(
-                            member.clientId(), member.clientHost(), member.instanceId(), assigned));
+                            member.clientId(),
+                            member.clientHost(),
+                            member.instanceId(),
+                            assigned,
+                            member.tasks()));
         }
         List<Position> positions = new ArrayList<>();
         lags.forEach(

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.GroupAdmin;
 import io.taffrail.gateway.dashboard.ClusterViews.Problem;
 import java.util.List;
 import java.util.Map;
@@ -68,12 +69,14 @@ public final class GroupViews {
     /**
      * @param instanceId {@code group.instance.id}, or null
      * @param assigned partitions by topic
+     * @param tasks null outside a streams group
      */
     public record Member(
             String clientId,
             @Nullable String host,
             @Nullable String instanceId,
-            Map<String, List<Integer>> assigned) {}
+            Map<String, List<Integer>> assigned,
+            GroupAdmin.@Nullable Tasks tasks) {}
 
     /**
      * The group's offset and lag in a partition.

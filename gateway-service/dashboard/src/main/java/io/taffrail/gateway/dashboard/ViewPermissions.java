@@ -279,7 +279,12 @@ public final class ViewPermissions {
         members.replaceAll((_, member) -> {
             var assigned = new LinkedHashMap<>(member.assigned());
             assigned.keySet().removeIf(topic -> !mayDescribeTopic(access, topic));
-            return new Member(member.clientId(), member.host(), member.instanceId(), assigned);
+            return new Member(
+                    member.clientId(),
+                    member.host(),
+                    member.instanceId(),
+                    assigned,
+                    member.tasks());
         });
         // The problem description can name any topic of the group.
         boolean seesAll =

@@ -8,6 +8,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.WireIds;
 import java.nio.ByteBuffer;
@@ -16,18 +17,21 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 
-/** Converts coordinator responses about groups of either protocol. */
+/** Converts coordinator responses about groups of any protocol. */
 final class GroupResponseReader {
 
     private static final String CONSUMER = "consumer";
     private static final String CLASSIC = "classic";
+    private static final String STREAMS = "streams";
     private static final String DEAD = "Dead";
     private static final int NO_EPOCH = -1;
 
@@ -78,6 +82,33 @@ final class GroupResponseReader {
                         coordinator(group.groupId()),
                         group.groupEpoch(),
                         members));
+    }
+
+    /**
+     * Whether a group that is neither a consumer nor a classic group can exist. Older gateways
+     * cannot be asked.
+     */
+    boolean mayBeStreamsGroup(CallResult<Description> asClassic) {
+        return asClassic instanceof CallResult.Failure<Description>(Rejection why)
+                && why.reason() == ErrorCode.GROUP_ID_NOT_FOUND
+                && image.get().featureLevel(RulesLevels.FEATURE) >= RulesLevels.STREAMS_GROUPS;
+    }
+
+    CallResult<Description> streamsGroup(StreamsGroupDescribeResponseData.DescribedGroup group) {
+        if (CallErrors.isError(group.errorCode())) {
+            return CallErrors.of(
+                    group.errorCode(), group.errorMessage(), "group " + group.groupId());
+        }
+        return CallResult.of(
+                new Description(
+                        group.groupId(),
+                        group.groupState(),
+                        STREAMS,
+                        STREAMS,
+                        Objects.requireNonNullElse(group.assignorName(), ""),
+                        coordinator(group.groupId()),
+                        group.groupEpoch(),
+                        StreamsMembers.of(group, image.get())));
     }
 
     CallResult<Description> classicGroup(DescribeGroupsResponseData.DescribedGroup group) {

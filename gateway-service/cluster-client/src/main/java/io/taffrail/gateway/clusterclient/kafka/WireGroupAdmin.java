@@ -30,10 +30,12 @@ import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 
 /**
  * Lists groups at every gateway, and describes a group at its coordinator: first as a KIP-848
- * group, and otherwise as a classic group.
+ * group, and otherwise as a classic or a streams group.
  */
 final class WireGroupAdmin implements GroupAdmin {
 
@@ -131,7 +133,21 @@ final class WireGroupAdmin implements GroupAdmin {
                                     CoordinatorCalls.isTemporary(rejected)
                                             ? CompletableFuture.completedFuture(result)
                                             : describeClassic(group);
-                        });
+                        })
+                .thenCompose(result ->
+                        responses.mayBeStreamsGroup(result)
+                                ? describeStreams(group)
+                                        .thenApply(last ->
+                                                responses.mayBeStreamsGroup(last) ? result : last)
+                                : CompletableFuture.completedFuture(result));
+    }
+
+    private CompletableFuture<CallResult<Description>> describeStreams(String group) {
+        return coordinators.sendWithRetries(
+                group,
+                new StreamsGroupDescribeRequestData().setGroupIds(List.of(group)),
+                StreamsGroupDescribeResponseData.class,
+                response -> responses.streamsGroup(response.groups().getFirst()));
     }
 
     private CompletableFuture<CallResult<Description>> describeClassic(String group) {

@@ -21,10 +21,12 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 
 /**
- * Queries each coordinator for all of its groups at once, with three requests regardless of their
- * number.
+ * Queries each coordinator for all of its groups at once, with at most four requests regardless of
+ * their number.
  */
 final class WireGroupStatuses {
 
@@ -70,6 +72,7 @@ final class WireGroupStatuses {
     private CompletableFuture<Map<String, CallResult<GroupStatus>>> of(
             NodeImage gateway, List<String> groups) {
         return describe(gateway, groups)
+                .thenCompose(described -> withStreamsGroups(gateway, described))
                 .thenCombine(
                         offsets(gateway, groups),
                         (described, committed) -> {
@@ -128,6 +131,31 @@ final class WireGroupStatuses {
                             : describeClassic(gateway, others)
                                     .thenApply(more -> joined(described, more));
                 });
+    }
+
+    private CompletableFuture<Map<String, CallResult<Description>>> withStreamsGroups(
+            NodeImage gateway, Map<String, CallResult<Description>> described) {
+        List<String> groups =
+                described.entrySet().stream()
+                        .filter(each -> responses.mayBeStreamsGroup(each.getValue()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (groups.isEmpty()) {
+            return CompletableFuture.completedFuture(described);
+        }
+        return coordinators
+                .send(
+                        gateway,
+                        new StreamsGroupDescribeRequestData().setGroupIds(groups),
+                        StreamsGroupDescribeResponseData.class,
+                        response -> {
+                            Map<String, CallResult<Description>> more = new HashMap<>();
+                            for (var group : response.groups()) {
+                                more.put(group.groupId(), responses.streamsGroup(group));
+                            }
+                            return CallResult.of(more);
+                        })
+                .thenApply(result -> joined(described, forEach(result, groups)));
     }
 
     private CompletableFuture<Map<String, CallResult<Description>>> describeClassic(
