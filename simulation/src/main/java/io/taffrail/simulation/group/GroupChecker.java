@@ -5,6 +5,7 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberAssigned;
 import io.taffrail.gateway.coordinator.group.consumer.CurrentAssignment;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetCommitted;
+import io.taffrail.gateway.coordinator.group.streams.StreamsEntry;
 import io.taffrail.simulation.cluster.Violation;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -28,6 +29,7 @@ final class GroupChecker {
     private final Map<String, CurrentAssignment> assigned = new TreeMap<>();
     private final Map<Integer, List<Long>> history = new HashMap<>();
     private final EnumMap<CoveredGroupPath, Integer> marks = new EnumMap<>(CoveredGroupPath.class);
+    private final TaskChecker tasks = new TaskChecker();
     private @Nullable Throwable violation;
     private final GenerationChecker generations = new GenerationChecker(this::mark);
 
@@ -74,6 +76,7 @@ final class GroupChecker {
             switch (entry) {
                 case OffsetCommitted committed -> onCommitted(committed);
                 case MemberAssigned member -> onAssigned(member);
+                case StreamsEntry streams -> tasks.onAppended(streams);
                 default -> {}
             }
         }

@@ -42,6 +42,7 @@ public final class GroupSimulation {
     private final List<SimGroupGateway> gateways = new ArrayList<>();
     private final List<SimConsumer> members = new ArrayList<>();
     private final int partitions;
+    private final boolean isStreams;
     private final SimAssignor assignor;
     private int classicPercent;
     private final List<GatewayIncarnation> incarnations = new ArrayList<>();
@@ -52,6 +53,11 @@ public final class GroupSimulation {
     private long events;
 
     public GroupSimulation(long seed) {
+        this(seed, false);
+    }
+
+    GroupSimulation(long seed, boolean isStreams) {
+        this.isStreams = isStreams;
         random = new Random(seed);
         partitions = 1 + random.nextInt(6);
         assignor = random.nextBoolean() ? SimAssignor.EAGER : SimAssignor.COOPERATIVE;
@@ -60,6 +66,9 @@ public final class GroupSimulation {
         network = new SimNetwork(scheduler, new Random(random.nextLong()));
         network.delay((1 + random.nextInt(20)) * MS);
         ownership = new SimOwnership(scheduler, new Random(random.nextLong()), partitions);
+        if (isStreams) {
+            ownership.allowStreams(partitions);
+        }
         log = new SimCoordinatorLog(scheduler, network, new Random(random.nextLong()), checker);
         ownership.follow(
                 image -> log.advanceEpoch(SimOwnership.coordinatorPartition(image).leaderEpoch()));
@@ -306,6 +315,9 @@ public final class GroupSimulation {
     private SimConsumer newMember(boolean isClassic) {
         int address = nextAddress++;
         var itsRandom = new Random(random.nextLong());
+        if (isStreams) {
+            return new SimStreamThread(address, scheduler, network, this::find, itsRandom, checker);
+        }
         return isClassic
                 ? new SimClassicMember(
                         address, assignor, scheduler, network, this::find, itsRandom, checker)
@@ -371,7 +383,7 @@ public final class GroupSimulation {
         }
     }
 
-    /** Whether every partition has one owner, and the running members have equal shares. */
+    /** Whether every partition has one owner, and the running consumers have equal shares. */
     private boolean hasConverged() {
         Set<TopicPartition> all = new HashSet<>();
         int count = 0;
@@ -383,6 +395,6 @@ public final class GroupSimulation {
             least = Math.min(least, member.owned().size());
             most = Math.max(most, member.owned().size());
         }
-        return all.size() == partitions && count == partitions && most - least <= 1;
+        return all.size() == partitions && count == partitions && (isStreams || most - least <= 1);
     }
 }

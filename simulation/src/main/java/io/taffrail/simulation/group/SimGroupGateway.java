@@ -11,12 +11,14 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
+import io.taffrail.gateway.coordinator.group.streams.StreamsSettings;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimClock;
 import io.taffrail.simulation.cluster.SimLoop;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimScheduler;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -28,6 +30,9 @@ final class SimGroupGateway {
 
     /** Sessions are short enough to expire within a run. */
     private static final GroupSettings SETTINGS = withShortTimeouts(GroupSettings.DEFAULT);
+
+    private static final StreamsSettings STREAMS_SETTINGS =
+            new StreamsSettings(4_000, 1_000, 500, 1, Integer.MAX_VALUE, List.of());
 
     private final int id;
     private final SimScheduler scheduler;
@@ -96,7 +101,7 @@ final class SimGroupGateway {
                         new SimLoop(process, 10_000),
                         random),
                 CoordinatedTopics.CONSUMER_OFFSETS,
-                () -> new GroupMachine(() -> SETTINGS),
+                () -> new GroupMachine(() -> SETTINGS, _ -> STREAMS_SETTINGS),
                 new GroupRecords());
     }
 

@@ -13,6 +13,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.simulation.cluster.SimScheduler;
 import java.util.ArrayList;
@@ -62,6 +63,13 @@ final class SimOwnership {
         this.random = random;
         apply(new TopicCreated(topic(OFFSETS_TOPIC_ID, OFFSETS_TOPIC, 1)));
         apply(new TopicCreated(topic(ORDERS_ID, ORDERS, partitions)));
+    }
+
+    void allowStreams(int partitions) {
+        apply(
+                new MetadataEvent.FeatureLevelChanged(
+                        RulesLevels.FEATURE, RulesLevels.STREAMS_GROUPS));
+        apply(new TopicCreated(topic(new UUID(5, 3), SimStreamThread.CHANGELOG, partitions)));
     }
 
     private static TopicImage topic(UUID id, String name, int partitions) {

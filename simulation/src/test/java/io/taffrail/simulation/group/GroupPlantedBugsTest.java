@@ -49,6 +49,21 @@ class GroupPlantedBugsTest {
         find(what, className, methodName, behaviour, 100_000);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a task is given before it is free, consumer.PartitionOwners, isFreeFor, TRUE",
+        "a process gets two copies of a task, topology.TaskRole, hasCopy, NOTHING",
+        "silent stream threads stay, streams.StreamsSessions, expire, NOTHING",
+        "loaded stream threads get no session, streams.StreamsSessions, onLoaded, NOTHING",
+    })
+    void isFoundInAStreamsGroup(
+            String what, String className, String methodName, Behaviour behaviour)
+            throws Exception {
+        var mutant =
+                new MutantLoader("gateway.coordinator.group." + className, methodName, behaviour);
+        BugHunt.in(StreamsGroupSimulation.class, mutant).mustFind(what, SEEDS);
+    }
+
     private static void find(
             String what, String className, String methodName, Behaviour behaviour, int seeds)
             throws Exception {
