@@ -35,9 +35,10 @@ public final class Conformance {
                 switch (options.text("suite", "transactions")) {
                     case "transactions" -> ClusterRun::of;
                     case "share" -> ShareSequence::of;
+                    case "streams" -> StreamsRun::of;
                     default ->
                             throw new IllegalArgumentException(
-                                    "--suite is unknown: use transactions or share");
+                                    "--suite is unknown: use transactions, share or streams");
                 };
         List<String> kafka =
                 results(suite, options.text("kafka"), options.count("sequences", 2_000));
@@ -70,6 +71,11 @@ public final class Conformance {
     public static Report compareShareGroups(String taffrail, Path recorded)
             throws IOException, ExecutionException, InterruptedException {
         return compare(ShareSequence::of, taffrail, Files.readAllLines(recorded));
+    }
+
+    public static Report compareStreamsGroups(String taffrail, Path recorded)
+            throws IOException, ExecutionException, InterruptedException {
+        return compare(StreamsRun::of, taffrail, Files.readAllLines(recorded));
     }
 
     private static Report compare(Suite suite, String taffrail, List<String> kafka)
