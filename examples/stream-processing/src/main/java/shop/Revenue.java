@@ -54,6 +54,7 @@ public final class Revenue {
         var settings = new Properties();
         settings.put("application.id", "revenue");
         settings.put("bootstrap.servers", SERVERS);
+        settings.put("group.protocol", System.getenv().getOrDefault("GROUP_PROTOCOL", "classic"));
         settings.put("processing.guarantee", "exactly_once_v2");
         settings.put("dsl.store.suppliers.class", InMemoryDslStoreSuppliers.class);
         // For so long a program that was killed keeps its share of the work, and its transaction.

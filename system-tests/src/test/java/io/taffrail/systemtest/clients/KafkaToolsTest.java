@@ -146,6 +146,8 @@ class KafkaToolsTest {
                 .containsPattern(
                         "taffrail.rules\\s+SupportedMinVersion: 1\\s+SupportedMaxVersion: (\\d+)\\s+FinalizedVersionLevel: \\1")
                 .containsPattern(
+                        "streams.version\\s+SupportedMinVersion: 0\\s+SupportedMaxVersion: 1\\s+FinalizedVersionLevel: 1")
+                .containsPattern(
                         "share.version\\s+SupportedMinVersion: 0\\s+SupportedMaxVersion: 1\\s+FinalizedVersionLevel: 1");
 
         Program raised =

@@ -155,6 +155,10 @@ final class GeneratedRequest {
                 writeList(name, type, value);
             } else if (type instanceof Schema schema && !type.isNullable()) {
                 write(schema);
+            } else if (type instanceof Schema schema && value != null) {
+                // A nullable structure that is present.
+                out.write(1);
+                write(schema);
             } else {
                 writeValue(type, value == null && type.isNullable() ? null : typed(type, value));
             }

@@ -175,6 +175,17 @@ final class LargestInputs {
                         .listing("group_ids")
                         .with("group_ids[]", CONSUMERS)
                         .returningAtLeast(4 * PARTITIONS),
+                of(ApiKeys.STREAMS_GROUP_HEARTBEAT)
+                        .listing("source_topics")
+                        .distinct("source_topics[]")
+                        .with("group_id", "application")
+                        .with("member_id", "thread")
+                        .with("topology", true)
+                        .with("source_topic_regex", 0)
+                        .with("active_tasks", 0)
+                        .with("standby_tasks", 0)
+                        .with("warmup_tasks", 0),
+                of(ApiKeys.STREAMS_GROUP_DESCRIBE).listing("group_ids").distinct("group_ids[]"),
                 of(ApiKeys.LIST_GROUPS).listing("states_filter").distinct("states_filter[]"),
                 of(ApiKeys.OFFSET_DELETE).listing("partitions").distinctNumbers("partition_index"),
                 of(ApiKeys.DELETE_GROUPS).listing("groups_names").distinct("groups_names[]"));
