@@ -2,11 +2,11 @@ package io.taffrail.cli.schema;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.InputFile;
-import io.taffrail.cli.schema.ClusterSchemas.Numbered;
 import io.taffrail.schema.csv.CsvException;
 import io.taffrail.schema.csv.CsvOptions;
 import io.taffrail.schema.csv.CsvRecords;
 import io.taffrail.schema.csv.CsvTypes;
+import io.taffrail.schema.lookup.RegistrySchemas.Numbered;
 import io.taffrail.text.TextFile;
 import io.taffrail.text.TextReader;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.taffrail.cli.schema;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.schema.ClusterSchemas.Numbered;
 import io.taffrail.schema.SchemaIdPrefix;
 import io.taffrail.schema.format.InputEncoder;
 import io.taffrail.schema.format.SchemaViolation;
+import io.taffrail.schema.lookup.RegistrySchemas.Numbered;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
