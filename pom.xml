@@ -30,6 +30,7 @@
     <module>standalone</module>
     <module>copy</module>
     <module>cli</module>
+    <module>connect-plugin</module>
     <module>system-tests</module>
     <module>simulation</module>
     <module>faults</module>

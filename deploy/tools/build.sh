@@ -117,17 +117,18 @@ compile() {
   options=$(platform_options)
   echo "taffrail: building for $(platform); the first build takes a few minutes …" >&2
   # Maven only adds to these directories, and would leave jars of other versions there.
-  rm -rf "$home/standalone/target/lib" "$home/cli/target/lib"
+  rm -rf "$home/standalone/target/lib" "$home/cli/target/lib" "$home/connect-plugin/target/lib"
   sources >"$home/target/build.sources"
   forget_deleted_sources
   # ./test selects all modules and their tests, so that it compiles only once.
   # shellcheck disable=SC2086
-  run_maven -T 3 -DskipTests $options ${TAFFRAIL_BUILD_OPTIONS--Pquick -pl standalone,cli -am} package
+  run_maven -T 3 -DskipTests $options ${TAFFRAIL_BUILD_OPTIONS--Pquick -pl standalone,cli,connect-plugin -am} package
   rm -rf "$dist"
   mkdir -p "$lib"
-  # One directory for both, because they share a third of the CLI's jars.
+  # One directory for all, because they share a third of the CLI's jars.
   collect node "$home/standalone/target/lib"
   collect cli "$home/cli/target/lib"
+  collect connect "$home/connect-plugin/target/lib"
   platform >"$lib/platform"
   link_connect_plugin
   # Compose mounts these files into containers that run as other users.

@@ -41,7 +41,7 @@ class Arm64PackageTest {
             for entry in * .mvn; do [ "$entry" = data ] || [ "$entry" = target ] || cp -a "$entry" "$WORK/tree"; done
             cd "$WORK"
             export TAFFRAIL_PLATFORM=linux-arm64 TAFFRAIL_BUILD_WITHOUT_CACHE=1
-            TAFFRAIL_BUILD_OPTIONS='-Pquick -pl standalone,cli -am -Dmaven.main.skip' tree/taffrail package
+            TAFFRAIL_BUILD_OPTIONS='-Pquick -pl standalone,cli,connect-plugin -am -Dmaven.main.skip' tree/taffrail package
             tar -xf tree/target/*-linux-arm64.tar.gz -C package --strip-components 1
             cp "$ARM64_JAVA_HOME/release" jdk
             printf '#!/bin/sh\\nexec qemu-aarch64 "$ARM64_JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$@"\\n' >jdk/bin/java

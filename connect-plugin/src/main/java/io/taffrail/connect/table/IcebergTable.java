@@ -1,0 +1,204 @@
+package io.taffrail.connect.table;
+
+import io.taffrail.connect.table.Destination.Table;
+import io.taffrail.connect.type.ColumnType;
+import io.taffrail.connect.type.ColumnType.Entries;
+import io.taffrail.connect.type.ColumnType.Fields;
+import io.taffrail.connect.type.ColumnType.Items;
+import io.taffrail.connect.type.Dialect;
+import io.taffrail.connect.type.Scalar;
+import io.taffrail.connect.type.Scalar.Kind;
+import io.taffrail.connect.worker.Unavailable;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The table of Iceberg's sink. Iceberg's classes are in that plugin's class loader, so they are
+ * called by reflection.
+ */
+final class IcebergTable implements Destination {
+
+    private static final Pattern DECIMAL = Pattern.compile("decimal\\((\\d+), ?(\\d+)\\)");
+
+    private final ClassLoader plugin;
+    private final Map<String, String> connector;
+    private final Map<String, String> catalogSettings;
+    private final String name;
+
+    IcebergTable(ClassLoader plugin, Map<String, String> connector) {
+        this.plugin = plugin;
+        this.connector = connector;
+        this.catalogSettings = Utils.entriesWithPrefix(connector, "iceberg.catalog.");
+        this.name = connector.getOrDefault("iceberg.tables", "");
+        // Without evolution, the sink drops the fields that have no column.
+        if (name.isEmpty()
+                || name.contains(",")
+                || !Boolean.parseBoolean(connector.get("iceberg.tables.evolve-schema-enabled"))) {
+            throw new ConfigException(
+                    "TableRow requires one table in iceberg.tables, and iceberg.tables.evolve-schema-enabled=true.");
+        }
+    }
+
+    @Override
+    public Dialect dialect() {
+        return Dialect.ICEBERG;
+    }
+
+    @Override
+    public Optional<Table> read() {
+        String uri = catalogSettings.getOrDefault("uri", "");
+        // Opening a new JDBC catalog creates its tables, which a dry run must not do.
+        if (uri.startsWith("jdbc:postgresql:")
+                && new Jdbc(plugin, uri, Utils.entriesWithPrefix(catalogSettings, "jdbc."))
+                        .holds("to_regclass('iceberg_tables') is null")) {
+            return Optional.empty();
+        }
+        return inPlugin(
+                "The worker cannot read the Iceberg table " + name,
+                () -> {
+                    Object settings =
+                            type("connect.IcebergSinkConfig")
+                                    .getConstructor(Map.class)
+                                    .newInstance(connector);
+                    Object catalog = call("connect.CatalogUtils", "loadCatalog", null, settings);
+                    try (var _ = catalog instanceof AutoCloseable open ? open : null) {
+                        Object id = call("catalog.TableIdentifier", "parse", null, name);
+                        if (!(Boolean) call("catalog.Catalog", "tableExists", catalog, id)) {
+                            return Optional.empty();
+                        }
+                        Object schema =
+                                call(
+                                        "Table",
+                                        "schema",
+                                        call("catalog.Catalog", "loadTable", catalog, id));
+                        JsonNode json =
+                                JsonMapper.shared()
+                                        .readTree(
+                                                (String)
+                                                        call(
+                                                                "SchemaParser",
+                                                                "toJson",
+                                                                null,
+                                                                schema));
+                        return Optional.of(new Table((Fields) column(json), Set.of(), Set.of()));
+                    }
+                });
+    }
+
+    @Override
+    public void checkAccess() {
+        String warehouse = catalogSettings.getOrDefault("warehouse", "");
+        if (warehouse.startsWith("file:")) {
+            Path existing = Path.of(warehouse.substring("file:".length()));
+            while (!Files.exists(existing) && existing.getParent() != null) {
+                existing = existing.getParent();
+            }
+            if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+                throw new ConfigException(
+                        "The worker cannot write to "
+                                + existing
+                                + ". Choose a directory of the worker's user.");
+            }
+        } else if (warehouse.startsWith("s3:") && !"rest".equals(catalogSettings.get("type"))) {
+            // A REST catalog can issue the credentials itself.
+            inPlugin(
+                    "The worker cannot list " + warehouse,
+                    () -> {
+                        try (var files =
+                                (AutoCloseable)
+                                        type("aws.s3.S3FileIO").getConstructor().newInstance()) {
+                            call("io.FileIO", "initialize", files, catalogSettings);
+                            return ((Iterable<?>)
+                                            call(
+                                                    "io.SupportsPrefixOperations",
+                                                    "listPrefix",
+                                                    files,
+                                                    warehouse + "/"))
+                                    .iterator()
+                                    .hasNext();
+                        }
+                    });
+        }
+    }
+
+    private static ColumnType column(JsonNode type) {
+        if (type.has("fields")) {
+            Map<String, ColumnType> fields = new LinkedHashMap<>();
+            type.path("fields")
+                    .forEach(field ->
+                            fields.put(field.path("name").asString(), column(field.path("type"))));
+            return new Fields(fields);
+        }
+        if (type.has("element")) {
+            return new Items(column(type.path("element")));
+        }
+        if (type.path("key").asString("").equals("string")) {
+            return new Entries(column(type.path("value")));
+        }
+        Matcher decimal = DECIMAL.matcher(type.asString(""));
+        if (decimal.matches()) {
+            return new Scalar(
+                    Kind.DECIMAL,
+                    Integer.parseInt(decimal.group(1)),
+                    Integer.parseInt(decimal.group(2)));
+        }
+        return Scalar.of(
+                switch (type.asString("")) {
+                    case "boolean",
+                            "int",
+                            "long",
+                            "float",
+                            "double",
+                            "string",
+                            "uuid",
+                            "date",
+                            "time" ->
+                            Kind.valueOf(type.asString().toUpperCase(Locale.ROOT));
+                    case "binary" -> Kind.BYTES;
+                    case "timestamptz" -> Kind.TIMESTAMP;
+                    case "timestamp" -> Kind.LOCAL_TIMESTAMP;
+                    default -> Kind.UNSUPPORTED;
+                });
+    }
+
+    private <T> T inPlugin(String failure, Callable<T> action) {
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(plugin);
+        try {
+            return action.call();
+        } catch (Exception e) {
+            throw new Unavailable(failure, e);
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+    }
+
+    private Class<?> type(String name) throws ClassNotFoundException {
+        return plugin.loadClass("org.apache.iceberg." + name);
+    }
+
+    private Object call(String type, String name, @Nullable Object target, Object... arguments)
+            throws ReflectiveOperationException {
+        for (Method method : type(type).getDeclaredMethods()) {
+            if (method.getName().equals(name) && method.getParameterCount() == arguments.length) {
+                method.setAccessible(true);
+                return method.invoke(target, arguments);
+            }
+        }
+        throw new NoSuchMethodException(type + "." + name);
+    }
+}

@@ -1,0 +1,68 @@
+package io.taffrail.connect.table;
+
+import io.taffrail.connect.worker.Unavailable;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+
+/** Runs queries with the PostgreSQL or MySQL driver of another plugin. */
+public final class Jdbc {
+
+    private final ClassLoader plugin;
+    private final String url;
+    private final Properties settings = new Properties();
+
+    /**
+     * @param settings of the driver, such as {@code user}
+     */
+    public Jdbc(ClassLoader plugin, String url, Map<String, String> settings) {
+        this.plugin = plugin;
+        this.url = url;
+        this.settings.put("socketTimeout", isMySql() ? "30000" : "30");
+        this.settings.putAll(settings);
+    }
+
+    /** The rows as text, in which a PostgreSQL boolean is t or f, and null is empty. */
+    public List<List<String>> query(String sql, String... parameters) {
+        try (Connection connection =
+                        ((Driver)
+                                        plugin.loadClass(
+                                                        isMySql()
+                                                                ? "com.mysql.cj.jdbc.Driver"
+                                                                : "org.postgresql.Driver")
+                                                .getConstructor()
+                                                .newInstance())
+                                .connect(url, settings);
+                PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setString(i + 1, parameters[i]);
+            }
+            List<List<String>> rows = new ArrayList<>();
+            for (ResultSet result = statement.executeQuery(); result.next(); ) {
+                List<String> row = new ArrayList<>();
+                for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+                    row.add(Objects.requireNonNullElse(result.getString(i), ""));
+                }
+                rows.add(row);
+            }
+            return rows;
+        } catch (SQLException | ReflectiveOperationException e) {
+            throw new Unavailable("The worker cannot query the database", e);
+        }
+    }
+
+    public boolean holds(String condition, String... parameters) {
+        return query("select " + condition, parameters).getFirst().getFirst().equals("t");
+    }
+
+    private boolean isMySql() {
+        return url.startsWith("jdbc:mysql:");
+    }
+}

@@ -1,0 +1,120 @@
+package io.taffrail.connect.type;
+
+import io.taffrail.connect.type.ColumnType.Entries;
+import io.taffrail.connect.type.ColumnType.Fields;
+import io.taffrail.connect.type.ColumnType.Items;
+import io.taffrail.connect.type.Scalar.Kind;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BinaryNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The type that a registered schema declares, read from its {@code TypeDescription}. */
+public final class DeclaredType {
+
+    private static final int MILLIS_PER_SECOND = 1_000;
+
+    private final JsonNode description;
+    private final ColumnType type;
+    private final boolean hasBytes;
+
+    public DeclaredType(String description) {
+        this.description = JsonMapper.shared().readTree(description);
+        this.type = of(this.description);
+        this.hasBytes = hasBytes(this.description);
+    }
+
+    public ColumnType type() {
+        return type;
+    }
+
+    public String name() {
+        return single(description).path("name").asString("Record");
+    }
+
+    private static ColumnType of(JsonNode described) {
+        JsonNode type = single(described);
+        int digits = type.path("per_second").asInt(0) == MILLIS_PER_SECOND ? 3 : 6;
+        return switch (type.path("type").asString()) {
+            case "boolean" -> Scalar.of(Kind.BOOLEAN);
+            case "long" -> Scalar.of(Kind.LONG);
+            case "unsigned_long" -> Scalar.decimal(0);
+            case "double" -> Scalar.of(Kind.DOUBLE);
+            case "decimal" ->
+                    type.path("precision").asInt() > Scalar.DIGITS_MAX
+                            ? Scalar.STRING
+                            : Scalar.decimal(type.path("scale").asInt());
+            case "text" -> isBytes(type) ? Scalar.of(Kind.BYTES) : Scalar.STRING;
+            case "duration", "timestamp_nanos" -> Scalar.STRING;
+            case "date" -> Scalar.of(Kind.DATE);
+            case "time" -> Scalar.of(Kind.TIME);
+            case "timestamp" -> new Scalar(Kind.TIMESTAMP, 0, digits);
+            case "local_timestamp" -> Scalar.of(Kind.LOCAL_TIMESTAMP);
+            case "list" -> new Items(of(type.path("items")));
+            case "map" -> new Entries(of(type.path("values")));
+            case "record" -> {
+                Map<String, ColumnType> fields = new LinkedHashMap<>();
+                type.path("fields")
+                        .forEach(field ->
+                                fields.put(field.path("name").asString(), of(field.path("type"))));
+                yield fields.isEmpty() ? Scalar.JSON : new Fields(fields);
+            }
+            default -> Scalar.JSON;
+        };
+    }
+
+    /** A union of null and one type is that type. */
+    private static JsonNode single(JsonNode type) {
+        JsonNode branches = type.path("branches");
+        return branches.size() == 1 ? branches.iterator().next() : type;
+    }
+
+    private static boolean hasBytes(JsonNode part) {
+        return isBytes(part) || part.valueStream().anyMatch(DeclaredType::hasBytes);
+    }
+
+    private static boolean isBytes(JsonNode type) {
+        return isBase64(type) || type.path("pattern").asString("").startsWith("[\\x00");
+    }
+
+    private static boolean isBase64(JsonNode type) {
+        return type.path("bytes").asString("").equals("base64");
+    }
+
+    /** Replaces the text that stands for bytes, which differs between Avro and Protobuf. */
+    public JsonNode withBytes(JsonNode value) {
+        return hasBytes ? withBytes(description, value) : value;
+    }
+
+    private static JsonNode withBytes(JsonNode described, JsonNode value) {
+        JsonNode type = single(described);
+        if (value.isString() && isBytes(type)) {
+            return BinaryNode.valueOf(
+                    isBase64(type)
+                            ? Base64.getDecoder().decode(value.stringValue())
+                            : value.stringValue().getBytes(StandardCharsets.ISO_8859_1));
+        }
+        if (value instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, withBytes(type.path("items"), array.get(i)));
+            }
+        } else if (type.has("values")) {
+            value.properties()
+                    .forEach(
+                            each -> each.setValue(withBytes(type.path("values"), each.getValue())));
+        } else if (value instanceof ObjectNode object) {
+            for (JsonNode field : type.path("fields")) {
+                String name = field.path("name").asString();
+                if (object.has(name)) {
+                    object.set(name, withBytes(field.path("type"), object.get(name)));
+                }
+            }
+        }
+        return value;
+    }
+}

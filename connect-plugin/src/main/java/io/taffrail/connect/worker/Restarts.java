@@ -1,0 +1,85 @@
+package io.taffrail.connect.worker;
+
+import io.taffrail.connect.type.RecordMismatch;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.connect.errors.NotFoundException;
+import org.apache.kafka.connect.runtime.Herder;
+import org.apache.kafka.connect.runtime.rest.entities.ConnectorStateInfo;
+import org.apache.kafka.connect.runtime.rest.entities.ConnectorStateInfo.AbstractState;
+import org.apache.kafka.connect.util.Callback;
+import org.apache.kafka.connect.util.ConnectorTaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Restarts the failed parts of the connectors that request it, which Connect never does. Every
+ * worker tries, and only the one that runs a part succeeds. A part stays failed for a whole round,
+ * so that alerts can see it.
+ */
+public final class Restarts implements Runnable {
+
+    public static final int ROUND_S = 20;
+
+    private static final String SETTING = "taffrail.auto.restart";
+    private static final Logger LOG = LoggerFactory.getLogger(Restarts.class);
+
+    private final RunningWorker worker;
+    private Set<Object> waiting = Set.of();
+
+    public Restarts(RunningWorker worker) {
+        this.worker = worker;
+    }
+
+    @Override
+    public void run() {
+        Map<Object, Runnable> failed = new HashMap<>();
+        try {
+            worker.connectorsWith(SETTING).forEach(name -> addFailed(name, failed));
+            for (Object part : waiting) {
+                Runnable restart = failed.remove(part);
+                if (restart != null) {
+                    restart.run();
+                }
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("Could not restart failed connectors; retrying in {} seconds", ROUND_S, e);
+        }
+        waiting = failed.keySet();
+    }
+
+    private void addFailed(String name, Map<Object, Runnable> failed) {
+        Herder herder = worker.herder();
+        ConnectorStateInfo status;
+        try {
+            status = herder.connectorStatus(name);
+        } catch (NotFoundException notStarted) {
+            return;
+        }
+        if (mayRecover(status.connector())) {
+            failed.put(name, () -> herder.restartConnector(name, logged(name)));
+        }
+        for (ConnectorStateInfo.TaskState task : status.tasks()) {
+            var id = new ConnectorTaskId(name, task.id());
+            if (mayRecover(task)) {
+                failed.put(id, () -> herder.restartTask(id, logged(id)));
+            }
+        }
+    }
+
+    private static boolean mayRecover(AbstractState part) {
+        return part.state().equals("FAILED")
+                && !String.valueOf(part.trace()).contains(RecordMismatch.class.getName());
+    }
+
+    private static Callback<Void> logged(Object part) {
+        return (error, _) -> {
+            if (error == null) {
+                LOG.info("Restarted {} after a failure", part);
+            } else {
+                LOG.debug("This worker did not restart {}", part, error);
+            }
+        };
+    }
+}

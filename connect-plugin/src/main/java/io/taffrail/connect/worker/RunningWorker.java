@@ -1,0 +1,125 @@
+package io.taffrail.connect.worker;
+
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.health.ConnectClusterState;
+import org.apache.kafka.connect.runtime.AbstractHerder;
+import org.apache.kafka.connect.runtime.Herder;
+import org.apache.kafka.connect.runtime.Worker;
+import org.apache.kafka.connect.storage.ConfigBackingStore;
+
+/**
+ * The worker of this process. Connect's plugin API can neither restart a task nor reach another
+ * plugin's drivers, so this class reads three private fields of the pinned version. If they change,
+ * the worker does not start.
+ */
+public final class RunningWorker {
+
+    /** Tasks can start before the extension does. */
+    private static final CompletableFuture<RunningWorker> CURRENT = new CompletableFuture<>();
+
+    private static final int START_TIMEOUT_S = 60;
+
+    private final Herder herder;
+    private final Worker worker;
+    private final ConfigBackingStore configs;
+
+    private RunningWorker(ConnectClusterState state) {
+        herder = (Herder) field(state.getClass(), state, "herder");
+        worker = (Worker) field(AbstractHerder.class, herder, "worker");
+        configs = (ConfigBackingStore) field(AbstractHerder.class, herder, "configBackingStore");
+    }
+
+    private static Object field(Class<?> type, Object owner, String name) {
+        try {
+            Field field = type.getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new ConnectException(
+                    "Taffrail's plugin does not support this version of Kafka Connect. Use the worker of `taffrail connect`.",
+                    e);
+        }
+    }
+
+    public static RunningWorker attach(ConnectClusterState state) {
+        var running = new RunningWorker(state);
+        CURRENT.complete(running);
+        return running;
+    }
+
+    public static RunningWorker current() {
+        try {
+            return CURRENT.get(START_TIMEOUT_S, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Unavailable("Interrupted while the worker started", e);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new Unavailable(
+                    "Add io.taffrail.connect.TaffrailExtension to the worker's rest.extension.classes.");
+        }
+    }
+
+    Herder herder() {
+        return herder;
+    }
+
+    public String clusterId() {
+        return herder.kafkaClusterId();
+    }
+
+    public Map<String, String> settings() {
+        return worker.config().originalsStrings();
+    }
+
+    /** The settings with which the worker connects to its cluster. */
+    public Map<String, String> connection() {
+        var found = new TreeMap<>(settings());
+        found.keySet()
+                .removeIf(name ->
+                        !name.matches("bootstrap\\.servers|security\\.protocol|(sasl|ssl)\\..+"));
+        return found;
+    }
+
+    /**
+     * @param kind {@code consumer} or {@code admin}
+     */
+    public Map<String, Object> clientSettings(String kind, Map<String, String> connector) {
+        Map<String, Object> client = new HashMap<>(worker.config().originalsWithPrefix(kind + "."));
+        client.putIfAbsent("bootstrap.servers", worker.config().getList("bootstrap.servers"));
+        client.putAll(Utils.entriesWithPrefix(connector, kind + ".override."));
+        return client;
+    }
+
+    /** The connectors in which a setting is true. */
+    List<String> connectorsWith(String setting) {
+        var snapshot = configs.snapshot();
+        return snapshot.connectors().stream()
+                .filter(name ->
+                        Boolean.parseBoolean(snapshot.rawConnectorConfig(name).get(setting)))
+                .toList();
+    }
+
+    /** A connector's settings, with references to secrets resolved. */
+    public Map<String, String> connector(String name) {
+        return resolve(configs.snapshot().rawConnectorConfig(name));
+    }
+
+    public Map<String, String> resolve(Map<String, String> connector) {
+        return worker.configTransformer().transform(connector);
+    }
+
+    /** Its class loader has the connector's drivers. */
+    public Class<?> connectorClass(Map<String, String> connector) {
+        return herder.plugins().connectorClass(connector.get("connector.class"));
+    }
+}

@@ -1,0 +1,225 @@
+package io.taffrail.connect.table;
+
+import static io.taffrail.connect.MemoryRegistry.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.taffrail.connect.MemoryRegistry;
+import io.taffrail.connect.registry.RegistryLink;
+import io.taffrail.connect.registry.StoredRecords;
+import io.taffrail.connect.table.Destination.Table;
+import io.taffrail.connect.type.ColumnType.Fields;
+import io.taffrail.connect.type.Dialect;
+import io.taffrail.connect.type.RecordMismatch;
+import io.taffrail.schema.SchemaType;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RowsTest {
+
+    private record Known(Dialect dialect, Optional<Table> read) implements Destination {}
+
+    @AutoClose private final MemoryRegistry registry = new MemoryRegistry();
+
+    RowsTest() throws IOException {}
+
+    private Rows rows(Dialect dialect, Table table, boolean isOnlyTask, String... key) {
+        return new Rows(
+                new Known(dialect, Optional.ofNullable(table)),
+                new StoredRecords(new RegistryLink(registry.settings())),
+                new RowSettings(Fields.NONE, List.of(key), isOnlyTask));
+    }
+
+    private Rows withColumn(String type) {
+        return rows(
+                Dialect.POSTGRES,
+                new Table(
+                        new Fields(Map.of("v", PostgresTable.type(type))),
+                        Set.of(),
+                        Set.of(Set.of("_kafka_key"))),
+                true,
+                "_kafka_key");
+    }
+
+    private static SinkRecord record(String key, byte[] value) {
+        return new SinkRecord("orders", 2, null, bytes(key), null, value, 5);
+    }
+
+    private static Struct row(Rows rows, String json) {
+        return (Struct) rows.convert(record("007", bytes(json))).value();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+"""
+bigint | 12.5
+bigint | 9223372036854775808
+bigint | '007'
+bigint | 1e999999999
+integer | 2147483648
+numeric(10,2) | 1.005
+numeric(4,2) | 100
+numeric(4,-2) | 150
+double precision | 9007199254740993
+double precision | 1e400
+double precision | 1e-400
+real | 16777217
+boolean | 'yes'
+character varying(2) | 'ab '
+text | 'a\\u0000'
+jsonb | ['\\u0000']
+timestamp with time zone | '2026-03-01T00:00:00.0000001Z'
+timestamp with time zone | '2026-03-01T00:00:00'
+timestamp with time zone | 1772323200
+timestamp(0) without time zone | '2026-03-01T00:00:00.5'
+timestamp without time zone | '2026-03-01T00:00:00+01:00'
+date | '2026-02-30'
+money | 1.005
+""")
+    void aValueThatItsColumnWouldChangeIsRejectedWithItsPlace(String type, String value) {
+        assertThatThrownBy(() -> row(withColumn(type), "{'v':" + value + "}"))
+                .isInstanceOf(RecordMismatch.class)
+                .hasMessageStartingWith("Offset 5 of orders-2, field v: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+"""
+bigint | 7.0 | 7
+bigint | '-9223372036854775808' | -9223372036854775808
+numeric | 0.1234567890123456789012 | 0.1234567890123456789012
+numeric(4,2) | 7 | 7.00
+double precision | 0.10000000000000001 | 0.1
+text | 12.50 | 12.50
+jsonb | [12345678901234567.89] | [12345678901234567.89]
+timestamp with time zone | '2026-03-01T01:00:00.000001+01:00' | 2026-03-01T00:00:00.000001Z
+timestamp without time zone | '1969-12-31T23:59:59.999999' | -1
+""")
+    void aValueThatFitsIsKept(String type, String value, String stored) {
+        assertThat(row(withColumn(type), "{'v':" + value + "}").get("v")).hasToString(stored);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "text",
+                "[1]",
+                "null",
+                "{'a':1,'a':2}",
+                "{'a':1} 2",
+                "{'V':1}",
+                "{'a\\'); drop':1}",
+                "{'xmin':1}",
+                "{'_kafka_key':1}",
+                "{'new':1,'v':0.5}"
+            })
+    void aRejectedRecordAddsNoColumn(String json) {
+        Rows rows = withColumn("bigint");
+
+        assertThatThrownBy(() -> row(rows, json)).isInstanceOf(RecordMismatch.class);
+        assertThat(rows.columns().byName()).containsOnlyKeys("v");
+    }
+
+    @Test
+    void aWiderSchemaDoesNotWidenTheTable() throws Exception {
+        byte[] value =
+                registry.encode(
+                        SchemaType.AVRO,
+                        "{'type':'record','name':'O','fields':[{'name':'v','type':'double'}]}",
+                        "{'v':12.5}");
+
+        assertThatThrownBy(() -> withColumn("bigint").convert(record("k", value)))
+                .hasMessageContaining("12.5 does not fit the type long");
+    }
+
+    @Test
+    void anAddedFieldKeepsItsFirstType() {
+        Rows rows = rows(Dialect.ICEBERG, null, true);
+        row(rows, "{'items':[{'name':'tea'}]}");
+
+        Struct row = row(rows, "{'items':[{'price':7}],'at':'2026-03-01T00:00:00.000001Z'}");
+
+        assertThat(((Struct) ((List<?>) row.get("items")).getFirst()).get("price")).isEqualTo(7L);
+        assertThat(row.get("at")).isEqualTo(OffsetDateTime.parse("2026-03-01T00:00:00.000001Z"));
+        assertThat(row.get("_kafka_key")).isEqualTo("007");
+        assertThatThrownBy(() -> row(rows, "{'items':[{'price':12.5}]}"))
+                .hasMessageContaining("field items.price");
+    }
+
+    @Test
+    void oneOfSeveralTasksChoosesNoType() {
+        assertThatThrownBy(() -> row(rows(Dialect.ICEBERG, null, false), "{'total':7}"))
+                .hasMessageContaining("field total: it has no column");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"17", "{'id':17}"})
+    void aTombstoneDeletesTheRowOfItsKey(String key) {
+        Rows rows = rows(Dialect.POSTGRES, null, true, "id");
+        SinkRecord written = rows.convert(record(key, bytes("{'id':17}")));
+
+        SinkRecord deletion = rows.convert(record(key, null));
+
+        assertThat(deletion.value()).isNull();
+        assertThat(deletion.key()).isEqualTo(written.key());
+    }
+
+    @Test
+    void aTombstoneDeletesNothingIfKeysMeanSomethingElse() {
+        Rows rows = rows(Dialect.POSTGRES, null, true, "id");
+        rows.convert(record("17", bytes("{'id':1}")));
+
+        assertThatThrownBy(() -> rows.convert(record("17", null)))
+                .hasMessageContaining("cannot identify its row");
+    }
+
+    @Test
+    void withoutAKeyATombstoneIsARow() {
+        assertThat(row(rows(Dialect.POSTGRES, null, true), null).get("_kafka_tombstone"))
+                .isEqualTo(true);
+    }
+
+    @Test
+    void anyNumberIsStoredExactlyInItsInferredColumn() {
+        long seed = Long.getLong("seed", 1);
+        var random = new Random(seed);
+        for (int i = 0; i < 500; i++) {
+            var number =
+                    new BigDecimal(
+                            new BigInteger(1 + random.nextInt(140), random),
+                            random.nextInt(-5, 30));
+
+            Object stored = row(rows(Dialect.ICEBERG, null, true), "{'v':" + number + "}").get("v");
+
+            assertThat(
+                            stored instanceof Double binary
+                                    ? new BigDecimal(binary)
+                                            .round(new MathContext(number.precision()))
+                                    : new BigDecimal(stored.toString()))
+                    .as("seed %d", seed)
+                    .isEqualByComparingTo(number);
+        }
+    }
+}
