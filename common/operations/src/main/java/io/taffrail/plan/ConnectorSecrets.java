@@ -73,6 +73,10 @@ public record ConnectorSecrets(Set<String> passwords) {
         if (passwords.contains(setting) || SECRET_NAME.matcher(setting).find()) {
             return MASK;
         }
+        if (setting.equals("transforms.row.columns")) {
+            // These are names and types, which an error about a record must be able to quote.
+            return value;
+        }
         if (value.contains("://")) {
             return maskUrl(value);
         }

@@ -28,6 +28,7 @@ import io.taffrail.gateway.dashboard.QueueAlerts;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters;
 import io.taffrail.gateway.dashboard.connect.ConnectorAlerts;
 import io.taffrail.gateway.dashboard.connect.LocalWorker;
+import io.taffrail.gateway.dashboard.connect.DeadLetterCounts;
 import io.taffrail.gateway.dashboard.live.LiveFeeds;
 import io.taffrail.gateway.dashboard.live.LiveServlet;
 import io.taffrail.gateway.dashboard.rest.AccessController;
@@ -140,6 +141,7 @@ class DashboardViewsConfiguration {
             QueueServices services,
             InboundServices inbound,
             ConnectClusters connect,
+            PartitionReader reader,
             ObjectProvider<NodeCertificates> nodes,
             GatewayTime time) {
         LagThresholds atStart = LagThresholds.parse(settings.lag());
@@ -147,7 +149,8 @@ class DashboardViewsConfiguration {
         NodeCertificates certificates = nodes.getIfAvailable();
         Supplier<Observation> endpoints =
                 () ->
-                        ConnectorAlerts.of(connect.all())
+                        ConnectorAlerts.of(
+                                        connect.all(), new DeadLetterCounts(metadata, reader)::of)
                                 .and(InboundAlerts.of(inbound.blocked()))
                                 .and(notices.observe());
         Supplier<Observation> probed =

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.dashboard.connect;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.taffrail.plan.ConnectorSecrets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import tools.jackson.databind.JsonNode;
  * @param state as Kafka names it, such as RUNNING
  * @param worker the worker that runs the connector; null for none
  * @param trace why it has failed, with secrets masked
+ * @param deadLetterTopic of a sink from {@code taffrail connector sink}, or empty
  */
 public record ConnectorView(
         String name,
@@ -25,7 +27,8 @@ public record ConnectorView(
         String state,
         @Nullable String worker,
         @Nullable String trace,
-        List<TaskView> tasks) {
+        List<TaskView> tasks,
+        @JsonIgnore String deadLetterTopic) {
 
     private static final String UNASSIGNED = "UNASSIGNED";
     private static final int TRACE_CHARS_MAX = 16_000;
@@ -60,7 +63,10 @@ public record ConnectorView(
                 connector.path("state").asString(UNASSIGNED),
                 connector.path("worker_id").asString(null),
                 trace(connector, config),
-                tasks);
+                tasks,
+                config.containsValue("io.taffrail.connect.TableRow")
+                        ? config.getOrDefault("errors.deadletterqueue.topic.name", "")
+                        : "");
     }
 
     private static @Nullable String trace(JsonNode part, Map<String, String> config) {
