@@ -54,6 +54,8 @@ class CommandsTest {
                     "schema config",
                     "schema delete",
                     "connector create",
+                    "connector sink",
+                    "connector source",
                     "connector pause",
                     "connector resume",
                     "connector stop",

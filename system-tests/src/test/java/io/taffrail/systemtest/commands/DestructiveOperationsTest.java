@@ -174,6 +174,8 @@ class DestructiveOperationsTest {
         covered.add("mirror promote");
         // It would stop the other rows. StandbyGuideTest runs it.
         covered.add("cluster mode");
+        // They need a worker with plugins. PipelineCommandsTest runs their plans.
+        covered.addAll(Set.of("connector sink", "connector source"));
         // These need several nodes or an older cluster. GrowTest and JoinTest run them.
         covered.addAll(
                 Set.of(
