@@ -132,7 +132,7 @@ check_test_programs() {
     { has promtool && has prometheus; } || lacks Prometheus prometheus - prometheus prometheus 'download it from https://prometheus.io and add it to PATH'
   fi
   if selects deploy; then check_compose; fi
-  if selects controller-service || selects_part clients; then find_postgres || lacks PostgreSQL postgresql postgresql-server postgresql postgresql@17; fi
+  if selects controller-service || selects_part clients || selects_part connectors; then find_postgres || lacks PostgreSQL postgresql postgresql-server postgresql postgresql@17; fi
   if selects deploy && [ "$(uname -s)" = Linux ]; then
     has dash || lacks dash dash dash dash dash
     has busybox || lacks BusyBox busybox busybox busybox -

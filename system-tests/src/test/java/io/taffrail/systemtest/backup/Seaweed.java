@@ -101,6 +101,10 @@ public final class Seaweed implements AutoCloseable {
                 .toList();
     }
 
+    public String read(String key) {
+        return curl(endpoint() + "/bucket/" + key).output();
+    }
+
     private static Program curl(String... request) {
         Stream<String> signed =
                 Stream.of(

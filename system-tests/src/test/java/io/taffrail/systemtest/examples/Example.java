@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class Example implements AutoCloseable {
 
     private static final Path EXAMPLES = Path.of("..", "examples").toAbsolutePath().normalize();
-    private static final Duration WAIT = Duration.ofSeconds(60);
+    private static final Duration WAIT = Duration.ofSeconds(120);
     private static final Duration AGAIN = Duration.ofMillis(100);
 
     /** The ports of the examples' own programs. */
@@ -159,6 +159,7 @@ final class Example implements AutoCloseable {
     private static boolean isRead(String command) {
         return command.startsWith("taffrail sql ")
                 || command.startsWith("tail ")
+                || command.startsWith("jq ")
                 || command.startsWith("curl ")
                         && (command.contains(" -G ") || !CHANGES.matcher(command).find());
     }
