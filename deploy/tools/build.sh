@@ -106,7 +106,6 @@ collect() { # the list's name, a directory of jars
 
 # Kafka Connect loads a plugin from its own directory. Links add nothing to the size of a package.
 link_connect_plugin() {
-  [ -f "$lib/connect.jars" ] || return 0
   mkdir -p "$lib/connect/taffrail"
   grep -vE '^(kafka-|slf4j-|connect-api-)' "$lib/connect.jars" | while IFS= read -r jar; do
     ln -sf "../../$jar" "$lib/connect/taffrail/$jar"
