@@ -27,7 +27,9 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             ConnectorDescribeCommand.class,
             CreateCommand.class,
-            RestartCommand.class, SinkCommand.class, SourceCommand.class,
+            RestartCommand.class,
+            SinkCommand.class,
+            SourceCommand.class,
             PluginInstallCommand.class
         })
 public final class ConnectorCommand {

@@ -116,7 +116,7 @@ final class IcebergTable implements Destination {
         } else if (warehouse.startsWith("s3:") && !"rest".equals(catalogSettings.get("type"))) {
             // A REST catalog can issue the credentials itself.
             inPlugin(
-                    "The worker cannot list " + warehouse,
+                    "The worker cannot list the warehouse",
                     () -> {
                         try (var files =
                                 (AutoCloseable)

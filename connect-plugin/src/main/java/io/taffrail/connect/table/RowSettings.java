@@ -47,10 +47,11 @@ public record RowSettings(Fields columns, List<String> key, boolean isOnlyTask) 
             }
         }
         String last = connector.getOrDefault("transforms", "").replaceFirst(".*,", "").strip();
-if (!connector.getOrDefault("transforms." + last + ".type", "").endsWith("TableRow")) {
-throw new ConfigException("TableRow must be the last of the transforms, because it checks what the sink gets.");
-}
-var parsed = new AbstractConfig(DEFINITION, transform, false);
+        if (!connector.getOrDefault("transforms." + last + ".type", "").endsWith("TableRow")) {
+            throw new ConfigException(
+                    "TableRow must be the last of the transforms, because it checks what the sink gets.");
+        }
+        var parsed = new AbstractConfig(DEFINITION, transform, false);
         return new RowSettings(
                 TypeNotation.parse(parsed.getString(COLUMNS)),
                 parsed.getList(KEY),

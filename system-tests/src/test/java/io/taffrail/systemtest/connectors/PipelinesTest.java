@@ -70,7 +70,7 @@ insert into customers values (9223372036854775807, null, 12345678901234567890123
         assertThat(rejection("PGPASSWORD=wrong taffrail connector sink orders $DATABASE"))
                 .contains("password authentication failed");
         assertThat(rejection("taffrail connector sink orders s3://missing --catalog $DATABASE"))
-                .contains("cannot list s3://missing");
+                .contains("bucket does not exist");
         assertThat(rejection("taffrail connector sink orders $DATABASE --table customers"))
                 .contains("no primary key or unique index");
         assertThat(rejection("taffrail connector source $DATABASE customers typo"))
