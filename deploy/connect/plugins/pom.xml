@@ -50,6 +50,8 @@
             <exclusion><groupId>org.apache.kafka</groupId><artifactId>*</artifactId></exclusion>
             <exclusion><groupId>io.strimzi</groupId><artifactId>*</artifactId></exclusion>
             <exclusion><groupId>org.hibernate</groupId><artifactId>hibernate-agroal</artifactId></exclusion>
+            <!-- Hibernate loads the worker's Jackson modules, which work only with the worker's Jackson. -->
+            <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion>
             <!-- Not freely licensed. -->
             <exclusion><groupId>com.oracle.database.jdbc</groupId><artifactId>*</artifactId></exclusion>
           </exclusions>

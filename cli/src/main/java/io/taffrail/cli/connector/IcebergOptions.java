@@ -74,6 +74,9 @@ iceberg.control.commit.interval-ms=60000
 """)
                         .set("iceberg.tables", table)
                         .set(CATALOG + "warehouse", url.replaceFirst("/+$", ""))
+                        // An idle task polls its control topic too rarely to complete a TLS
+                        // handshake. This consumer has its own network thread.
+                        .set("iceberg.kafka.group.protocol", "consumer")
                         // The worker's permissions cover the names that start with connect-.
                         .set("iceberg.control.topic", "connect-" + name + "-control")
                         .set("iceberg.control.group-id-prefix", "connect-" + name + "-control-")

@@ -82,11 +82,10 @@ server initdb -D $PGDATA -U app -E UTF8 --auth-host=scram-sha-256 --auth-local=t
         run(
 """
 echo worker-password | taffrail user add worker
-taffrail acl add worker all --topic connect- --prefix
-taffrail acl add worker all --group connect --prefix
-taffrail acl add worker all --transactional-id connect --prefix
-taffrail acl add worker read --topic orders --prefix
-taffrail acl add worker all --topic shop. --prefix
+for grant in TOPIC,connect-,ALL GROUP,connect,ALL TRANSACTIONAL_ID,connect,ALL TOPIC,orders,READ TOPIC,shop.,ALL; do
+                  jq -R 'split(",") | {resource_type: .[0], resource_name: .[1], operation: .[2], pattern_type: "PREFIXED", principal: "User:worker", host: "*", permission: "ALLOW"}' <<< $grant |
+                    api /v3/clusters/local/acls -H 'Content-Type: application/json' -d @-
+                done
 sed 's/username=.*/username="worker" password="worker-password";/' data/clients/client.properties > worker.properties
 """);
         startWorker();
