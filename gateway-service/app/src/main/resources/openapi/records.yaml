@@ -270,6 +270,16 @@ paths:
           content:
             text/event-stream: {schema: {type: string}}
         '404': {description: No such topic or partition.}
+  /topics/{topic}/ack:
+    post:
+      tags: [records]
+      summary: Acknowledge the records of a stream
+      description: Commits records of a stream with ack=manual, each with the earlier records of its partition.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/StreamAck'}}}}
+      responses:
+        '204': {description: The offsets are committed.}
+        '400': {description: A receipt is invalid.}
+        '409': {description: 'A partition was revoked, or the stream has ended. Its uncommitted records are delivered again.'}
   /topics/{topic}/ws:
     get:
       tags: [records]
@@ -540,8 +550,13 @@ components:
     ack:
       name: ack
       in: query
-      description: What commits a WebSocket member's records. With auto (default) it is a pong, with manual an ack frame, and with sent writing them to the connection. HTTP streams always commit what they have written.
+      description: What commits a member's records. With manual it is an acknowledgement, and with sent writing them to the connection. With auto (default) it is a WebSocket's pong, or as with sent on an HTTP stream.
       schema: {type: string}
+    window:
+      name: window
+      in: query
+      description: How many records a stream with ack=manual sends beyond the newest acknowledged one (default 1000).
+      schema: {type: integer}
     on_slow:
       name: on_slow
       in: query
@@ -584,6 +599,11 @@ components:
       schema: {type: string}
   schemas:
     JsonValue: {description: Any JSON value.}
+    StreamAck:
+      type: object
+      required: [receipts]
+      properties:
+        receipts: {type: array, items: {type: string}}
     TopicRecord:
       type: object
       description: A key, value or header is JSON, a string, or an object with the field base64. A repeated header is an array.
@@ -597,6 +617,7 @@ components:
         value: {$ref: '#/components/schemas/JsonValue'}
         headers: {type: object, additionalProperties: {$ref: '#/components/schemas/JsonValue'}}
         header_list: {type: array, items: {type: array, items: {$ref: '#/components/schemas/JsonValue'}}}
+        receipt: {type: string, description: Only in a stream with ack=manual.}
         key_schema_id: {type: integer, format: int32}
         value_schema_id: {type: integer, format: int32}
         key_json: {$ref: '#/components/schemas/JsonValue'}

@@ -179,7 +179,7 @@ class StreamMembersTest {
                 .get();
 
         assertThat(firstLine(path + "&last_event_id=" + id, "data: ")).contains("\"offset\":0,");
-        assertThat(get(path + "&ack=manual").statusCode()).isEqualTo(400);
+        assertThat(get(path + "&window=10").statusCode()).isEqualTo(400);
     }
 
     @Test

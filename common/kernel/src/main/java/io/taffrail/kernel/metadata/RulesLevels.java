@@ -164,6 +164,8 @@ public record RulesLevels(short min, short max) {
 
     /** From this level on, there are streams groups, whose records older gateways skip. */
     public static final short STREAMS_GROUPS = 11;
+/** From this level on, every gateway accepts a stream's receipts. */
+public static final short STREAM_RECEIPTS = 11;
 
     public boolean includes(short level) {
         return level >= min && level <= max;

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.app;
 
+import io.taffrail.gateway.rest.read.AckEndpoint;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.admin.Cluster;
@@ -322,7 +323,7 @@ class RecordsConfiguration {
 
     @Bean
     ServletRegistrationBean<TopicsServlet> topicsServlet(
-            WritePipeline pipeline,
+            GatewayConfig config, PeerClient peers,WritePipeline pipeline,
             BatchingProducer producer,
             ConditionalProducer conditional,
             Subscriptions subscriptions,
@@ -348,8 +349,7 @@ class RecordsConfiguration {
                         history,
                         groups,
                         queues,
-                        webhooks,
-                        upgrades,
+                        webhooks, new AckEndpoint(config.nodeId(), groups, peers, pipeline.bodies()), upgrades,
                         streams,
                         time.clock(),
                         recordsIn.counter()::increment,

@@ -194,7 +194,12 @@ public final class CallerAccess {
         return null;
     }
 
-    /** Repeats the checks with which a request began, once its body has arrived. */
+    /** Whether a token names the group, and its creator may currently read it. */
+boolean hasTokenFor(String group) {
+  return now() instanceof ScopedAccess(Access creator, TokenScope scope) && group.equals(scope.group()) && creator.allows(Operation.READ, ResourceKind.GROUP, group);
+}
+
+/** Repeats the checks with which a request began, once its body has arrived. */
     public @Nullable Rejection recheck() {
         for (Permission each : used) {
             if (!now().allows(each.operation(), each.kind(), each.name())) {

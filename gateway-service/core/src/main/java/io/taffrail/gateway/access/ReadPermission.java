@@ -17,12 +17,18 @@ public final class ReadPermission {
     private final CallerAccess caller;
     private final List<String> topics;
     private final @Nullable String group;
-    private volatile @Nullable Access allowedBy;
+    private final boolean isSubscriber;
+private volatile @Nullable Access allowedBy;
 
     /**
      * @param group the group whose offsets are read and committed; null for a reader without one
      */
-    public ReadPermission(CallerAccess caller, List<String> topics, @Nullable String group) {
+    public ReadPermission(CallerAccess caller, List<String> topics, @Nullable String group) { this(caller, topics, group, false); }
+
+/** For a stream or a WebSocket, which can join the group of a browser token. Queues and REST consumers cannot, because they do not filter by the token's key. */
+public static ReadPermission ofSubscriber(CallerAccess caller, List<String> topics, @Nullable String group) { return new ReadPermission(caller, topics, group, true); }
+
+private ReadPermission(CallerAccess caller, List<String> topics, @Nullable String group, boolean isSubscriber) { this.isSubscriber = isSubscriber;
         this.caller = caller;
         this.topics = List.copyOf(topics);
         this.group = group;
@@ -58,7 +64,7 @@ public final class ReadPermission {
         if (now == allowedBy) {
             return caller.authenticationError();
         }
-        if (group != null) {
+        if (group != null && !(isSubscriber && caller.hasTokenFor(group))) {
             Rejection ofGroup = caller.rejection(Operation.READ, ResourceKind.GROUP, group);
             if (ofGroup != null) {
                 return ofGroup;

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the key or key prefix of all records that it reads and writes; null for any key
  * @param isPrefix whether the key is a prefix
  * @param recordsPerS how many records it may write per second; 0 for no limit
+ * @param group the consumer group that its streams and WebSockets may join; null for none
  */
 public record TokenScope(
         String id,
@@ -22,7 +23,7 @@ public record TokenScope(
         Set<Operation> operations,
         @Nullable String key,
         boolean isPrefix,
-        int recordsPerS) {
+        int recordsPerS, @Nullable String group) {
 
     public TokenScope {
         operations = Set.copyOf(operations);
@@ -52,6 +53,6 @@ public record TokenScope(
         return topic.equals(other.topic)
                 && operations.equals(other.operations)
                 && Objects.equals(key, other.key)
-                && isPrefix == other.isPrefix;
+                && Objects.equals(group, other.group) && isPrefix == other.isPrefix;
     }
 }

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest;
 
+import io.taffrail.gateway.rest.read.AckEndpoint;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.taffrail.gateway.body.BodyReader;
@@ -48,7 +49,7 @@ public final class TopicsServlet extends RouteServlet {
             ClusterHistory history,
             GroupServices groups,
             QueueServices queues,
-            WebhookEndpoint webhooks,
+            WebhookEndpoint webhooks, AckEndpoint acks,
             QueueEndpoint.WorkerSockets sockets,
             HttpStreams streams,
             Clock clock,
@@ -77,7 +78,7 @@ public final class TopicsServlet extends RouteServlet {
                                 clock),
                         streams);
         var read =
-                new ReadEndpoint(subscriptions, groups, streams, bodies.memory(), searches, clock);
+                new ReadEndpoint(subscriptions, groups, streams, bodies.memory(), searches, acks, clock);
         var tableReader = new TableReader(tables, reader, schemas, Scheduler.SYSTEM);
         var tableReads =
                 new TableEndpoint(
@@ -111,7 +112,8 @@ public final class TopicsServlet extends RouteServlet {
         on("records.delete", (call, path) -> produce.delete(call, path.topic()));
         on("records.read", (call, path) -> read.records(call, path.topic()));
         on("records.events", (call, path) -> read.events(call, path.topic()));
-        on("table.list", (call, path) -> tableReads.list(call, path.topic()));
+        on("records.ack", (call, _) -> acks.post(call));
+on("table.list", (call, path) -> tableReads.list(call, path.topic()));
         on("table.get", (call, path) -> tableReads.record(call, path.topic(), path.get("key")));
         on("table.put", (call, path) -> tableWrites.put(call, path.topic(), path.get("key")));
         on("table.delete", (call, path) -> tableWrites.delete(call, path.topic(), path.get("key")));

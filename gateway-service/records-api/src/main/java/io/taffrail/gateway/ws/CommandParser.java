@@ -176,7 +176,7 @@ final class CommandParser {
         }
         var options =
                 new SubscribeOptions(
-                        new ReadPermission(caller, topics, group == null ? null : group.group()),
+                        ReadPermission.ofSubscriber(caller, topics, group == null ? null : group.group()),
                         partitions,
                         from(fields, group, nowMs),
                         encoding(fields),

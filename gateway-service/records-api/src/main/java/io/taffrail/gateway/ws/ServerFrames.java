@@ -1,5 +1,6 @@
 package io.taffrail.gateway.ws;
 
+import io.taffrail.gateway.rest.read.PartitionList;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.IsoTime;
@@ -65,14 +66,7 @@ final class ServerFrames {
     }
 
     static JsonBytes partitions(String type, String id, Collection<TopicPartition> partitions) {
-        JsonBytes out = begin(type, id).ascii(",\"partitions\":[");
-        boolean isFirst = true;
-        for (TopicPartition partition : partitions) {
-            out.ascii(isFirst ? "{\"topic\":" : ",{\"topic\":").string(partition.topic());
-            out.ascii(",\"partition\":").number(partition.partition()).raw((byte) '}');
-            isFirst = false;
-        }
-        return out.ascii("]}");
+        return PartitionList.append(begin(type, id), partitions).raw((byte) '}');
     }
 
     static JsonBytes acked(String id, Map<TopicPartition, Long> lastOffsets) {

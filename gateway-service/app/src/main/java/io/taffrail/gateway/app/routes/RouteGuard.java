@@ -55,7 +55,7 @@ public final class RouteGuard implements HandlerInterceptor {
                     ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                     "this browser token is valid only for /topics/"
                             + caller.scope().topic()
-                            + "/records, /table, /sse, /ws and /produce");
+                            + "/records, /table, /sse, /ack, /ws and /produce");
         }
         return switch (need) {
             case null ->

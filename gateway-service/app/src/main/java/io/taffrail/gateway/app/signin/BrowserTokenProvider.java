@@ -23,7 +23,8 @@ final class BrowserTokenProvider implements AuthenticationProvider {
     private static final String OPERATIONS = "operations";
     private static final String KEY = "key";
     private static final String KEY_PREFIX = "key_prefix";
-    private static final String RATE = "records_per_s";
+    private static final String GROUP = "consumer_group";
+private static final String RATE = "records_per_s";
 
     private final GatewayTokenSigner tokens;
 
@@ -49,7 +50,8 @@ final class BrowserTokenProvider implements AuthenticationProvider {
                                             .map(Enum::name)
                                             .collect(Collectors.joining(" ")))
                             .claim(RATE, Integer.toString(scope.recordsPerS()));
-                    if (scope.key() != null) {
+                    if (scope.group() != null) { claims.claim(GROUP, scope.group()); }
+if (scope.key() != null) {
                         claims.claim(scope.isPrefix() ? KEY_PREFIX : KEY, scope.key());
                     }
                 });
@@ -77,7 +79,7 @@ final class BrowserTokenProvider implements AuthenticationProvider {
                         .collect(Collectors.toSet()),
                 prefix == null ? verified.textOrNull(KEY) : prefix,
                 prefix != null,
-                Integer.parseInt(verified.text(RATE)));
+                Integer.parseInt(verified.text(RATE)), verified.textOrNull(GROUP));
     }
 
     @Override

@@ -194,7 +194,13 @@ public final class PeerClient implements AutoCloseable {
     public boolean relay(
             HttpCall call, ToIntFunction<MetadataImage> owner, Duration timeout, String role)
             throws IOException, InterruptedException {
-        boolean isRead = call.method().equals("GET");
+        return relay(call, BodyPublishers.noBody(), call.method().equals("GET"), owner, timeout, role); }
+
+/** The same for a request to a particular gateway, which is safe to repeat. */
+public boolean relayIdempotent(HttpCall call, byte[] body, int gateway, Duration timeout, String role) throws IOException, InterruptedException {
+ return relay(call, BodyPublishers.ofByteArray(body), true, _ -> gateway, timeout, role); }
+
+private boolean relay(HttpCall call, HttpRequest.BodyPublisher body, boolean isIdempotent, ToIntFunction<MetadataImage> owner, Duration timeout, String role) throws IOException, InterruptedException {
         String query = call.request().getQueryString();
         String target = call.path() + (query == null ? "" : "?" + query);
         while (true) {
@@ -206,18 +212,18 @@ public final class PeerClient implements AutoCloseable {
             var duty = new Duty(peer.id(), now -> owner.applyAsInt(now) == peer.id());
             HttpRequest request =
                     request(call, peer, target, timeout)
-                            .method(call.method(), BodyPublishers.noBody())
+                            .method(call.method(), body)
                             .build();
             HttpResponse<byte[]> response;
             try {
                 // Only the gateway that has received a change can report its outcome.
                 response =
                         send(
-                                isRead ? duty : Duty.serves(peer.id()),
+                                isIdempotent ? duty : Duty.serves(peer.id()),
                                 request,
                                 BodyHandlers.ofByteArray());
             } catch (IOException e) {
-                boolean isRepeatable = isRead || isUnsent(e);
+                boolean isRepeatable = isIdempotent || isUnsent(e);
                 if (isRepeatable && metadata.await(duty::hasEnded, SUCCESSOR_WAIT_MS).join()) {
                     continue;
                 }
@@ -232,7 +238,7 @@ public final class PeerClient implements AutoCloseable {
                                         "%s, and %s: %s"
                                                 .formatted(describe(peer, e), role, advice))));
             }
-            if (!isRead || response.statusCode() < 500 || !duty.hasEnded(metadata.image())) {
+            if (!isIdempotent || response.statusCode() < 500 || !duty.hasEnded(metadata.image())) {
                 copy(response, call);
                 return true;
             }

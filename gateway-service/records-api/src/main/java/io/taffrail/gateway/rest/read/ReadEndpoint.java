@@ -40,7 +40,9 @@ public final class ReadEndpoint {
 
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MAX = 10_000;
-    private static final int WAIT_MS_MAX = 60_000;
+    private static final int WINDOW_DEFAULT = 1_000;
+private static final int WINDOW_MAX = 1_000_000;
+private static final int WAIT_MS_MAX = 60_000;
     private static final int BYTES_DEFAULT = 8 * 1024 * 1024;
     private static final int BYTES_MAX = 64 * 1024 * 1024;
 
@@ -51,7 +53,8 @@ public final class ReadEndpoint {
 
     private final OneRecord oneRecord;
     private final SearchEndpoint searches;
-    private final Clock clock;
+    private final AckEndpoint acks;
+private final Clock clock;
 
     public ReadEndpoint(
             Subscriptions subscriptions,
@@ -59,7 +62,7 @@ public final class ReadEndpoint {
             HttpStreams streams,
             RequestMemory memory,
             SearchEndpoint searches,
-            Clock clock) {
+            AckEndpoint acks, Clock clock) { this.acks = acks;
         this.streams = streams;
         this.subscriptions = subscriptions;
         this.groups = groups;
@@ -121,16 +124,14 @@ public final class ReadEndpoint {
                         SubscribeOptions.BATCH_MAX_DEFAULT,
                         clock.nowMs());
         GroupOptions group = SubscribeQuery.group(call);
-        if (group != null && group.isManualAck()) {
-            throw new ProblemException(
-                    Problem.badRequest(
-                            "ack=manual is not supported on an HTTP stream, which cannot send acknowledgements: use /topics/"
-                                    + topics
-                                    + "/ws, or omit ack"));
-        }
+        
         // A group member is assigned its partitions later, but the topics must already exist.
         orProblem(subscriptions.partitions(options.permission(), options.partitions()));
-        ReaderStart start = orProblem(groups.resolve(options, group, Credit.unlimited()));
+        if (group != null && group.isManualAck()) {
+ int window = call.number("window", WINDOW_DEFAULT, 1, WINDOW_MAX);
+ StreamingResponse.send(call, framing, streams::enter, acks.open(options, group, window, streams.spool()));
+ return; }
+ReaderStart start = orProblem(groups.resolve(options, group, Credit.unlimited()));
         StreamingResponse.send(
                 call,
                 framing,

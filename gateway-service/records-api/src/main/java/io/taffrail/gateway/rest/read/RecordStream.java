@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest.read;
 
+import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.GroupSubscription;
 import io.taffrail.gateway.consume.ReaderStart;
@@ -68,7 +69,7 @@ final class RecordStream implements StreamConnection.Body {
     }
 
     private CompletableFuture<Void> subscribe(OutputStream out) {
-        var sink = new HttpStreamSink(out, isEvents, spool);
+        var sink = new HttpStreamSink(out, isEvents, spool, null);
         return switch (reader) {
             case ReaderStart.Alone(Subscription subscription) -> {
                 SubscriptionRunner alone = subscriptions.runner(options, subscription, sink);
@@ -76,7 +77,7 @@ final class RecordStream implements StreamConnection.Body {
                 CompletableFuture<Void> left = groups.streams().opened(alone::stop);
                 yield alone.start()
                         .whenComplete((_, _) -> left.complete(null))
-                        .thenCompose(_ -> outcome(alone));
+                        .thenCompose(_ -> outcome(options, alone));
             }
             case ReaderStart.Member joining -> {
                 GroupSubscription member =
@@ -84,7 +85,7 @@ final class RecordStream implements StreamConnection.Body {
                                 options, joining, sink, (_, position) -> sink.position(position));
                 stop = member::stop;
                 suspend = member::suspend;
-                yield member.start().thenCompose(_ -> outcome(member.runner()));
+                yield member.start().thenCompose(_ -> outcome(options, member.runner()));
             }
         };
     }
@@ -93,9 +94,7 @@ final class RecordStream implements StreamConnection.Body {
      * An NDJSON stream that ends before its limit omits the last chunk, so that the client does not
      * treat it as complete.
      */
-    private CompletableFuture<Void> outcome(SubscriptionRunner runner) {
-        boolean isCutShort =
-                !isEvents
+    static CompletableFuture<Void> outcome(SubscribeOptions options, SubscriptionRunner runner) { boolean isCutShort = options.encoding().framing() == Framing.LINE
                         && options.recordsMax() != SubscribeOptions.NO_LIMIT
                         && !runner.isComplete();
         return isCutShort
