@@ -40,7 +40,7 @@ channels:
       topic: {description: The topic.}
     messages:
       value: {summary: The value of a record., contentType: text/plain, payload: {type: string}}
-      envelope: {summary: 'A record, with envelope=1.', payload: {$ref: '#/components/schemas/RecordEnvelope'}}
+      envelope: {summary: 'A record, with envelope=1. It can also have an idempotency_key.', payload: {$ref: '#/components/schemas/RecordEnvelope'}}
       result:
         payload:
           anyOf:
@@ -211,6 +211,7 @@ components:
       properties:
         type: {enum: [produce]}
         id: {type: string}
+        idempotency_key: {type: string, description: Makes the frame safe to repeat.}
         topic: {type: string}
         records: {type: array, items: {$ref: '#/components/schemas/RecordEnvelope'}}
         acks: {enum: [all, '1', '0', 1, 0]}
@@ -221,6 +222,7 @@ components:
       properties:
         type: {enum: [transaction]}
         id: {type: string}
+        idempotency_key: {type: string, description: Makes the frame safe to repeat.}
         records: {type: array, items: {$ref: '#/components/schemas/RecordEnvelope'}}
         offsets: {type: object, additionalProperties: {type: array, items: {$ref: '#/components/schemas/PartitionOffset'}}}
     WatchLagFrame:
@@ -414,6 +416,7 @@ components:
       properties:
         type: {enum: [produced]}
         id: {type: string}
+        replayed: {type: boolean, description: An earlier attempt with the idempotency key has written the records.}
         results: {type: array, items: {$ref: '#/components/schemas/RecordResult'}}
     CommittedFrame:
       type: object
@@ -422,6 +425,7 @@ components:
       properties:
         type: {enum: [committed]}
         id: {type: string}
+        replayed: {type: boolean, description: An earlier attempt with the idempotency key has written the records.}
         results: {type: array, items: {$ref: '#/components/schemas/CommittedRecord'}}
     LagFrame:
       type: object

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.json;
 
+import java.util.Set;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,8 @@ public final class JsonObject {
     private final int to;
     private int at;
     private String name = "";
-    private int valueStart;
+    private int nameStart;
+private int valueStart;
     private int valueEnd;
 
     /** A cursor before the first field of the object that starts at {@code from}. */
@@ -30,7 +32,26 @@ public final class JsonObject {
         return start < to && bytes[start] == '{' && JsonScanner.isJson(bytes, start, to);
     }
 
-    /** Moves to the next field; false after the last. */
+    /**
+ * The text of an object without some fields, as its serializer would have written it: the spaces of the other fields stay.
+ */
+public static byte[] without(Set<String> names, byte[] bytes, int from, int to) {
+  var fields = new JsonObject(bytes, from, to);
+  int firstName = JsonScanner.skipSpace(bytes, fields.at, to);
+  var out = new JsonBytes(to - from).raw(bytes, from, firstName - from);
+  boolean isFirst = true;
+  int end = firstName;
+  for (; fields.next(); end = fields.valueEnd) {
+    if (!names.contains(fields.name)) {
+      int start = isFirst ? fields.nameStart : end;
+      out.raw(bytes, start, fields.valueEnd - start);
+      isFirst = false;
+    }
+  }
+  return out.raw(bytes, end, to - end).toByteArray();
+}
+
+/** Moves to the next field; false after the last. */
     public boolean next() {
         at = JsonScanner.skipSpace(bytes, at, to);
         if (bytes[at] == ',') {
@@ -39,7 +60,8 @@ public final class JsonObject {
         if (bytes[at] == '}') {
             return false;
         }
-        int nameEnd = JsonScanner.endOfValue(bytes, at, to);
+        nameStart = at;
+int nameEnd = JsonScanner.endOfValue(bytes, at, to);
         name = unescape(bytes, at, nameEnd);
         int colon = JsonScanner.skipSpace(bytes, nameEnd, to);
         valueStart = JsonScanner.skipSpace(bytes, colon + 1, to);

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.idempotency;
 
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterAdmin;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
@@ -71,7 +72,10 @@ public final class IdempotentWrites {
      *     records were written
      */
     public CompletableFuture<CallResult<Written>> write(IdempotencyKey key, AtomicWrite write) {
-        return send(new Sending(key, WriteCodec.toBytes(write)));
+        short level = metadata.image().featureLevel(RulesLevels.FEATURE);
+if (!write.members().isEmpty() && level < RulesLevels.KEYED_MEMBERS) { return CompletableFuture.completedFuture(CallResult.failure(ErrorCode.UNSUPPORTED_VERSION,
+"an idempotency key with a member's offsets requires %s level %d, but the cluster is at level %d: omit the key, or run taffrail cluster finalize-upgrade".formatted(RulesLevels.FEATURE, RulesLevels.KEYED_MEMBERS, level))); }
+return send(new Sending(key, WriteCodec.toBytes(write)));
     }
 
     /** The result of an earlier request with the key, if there was one. Writes nothing. */

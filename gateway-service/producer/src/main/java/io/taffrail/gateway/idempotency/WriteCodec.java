@@ -1,5 +1,6 @@
 package io.taffrail.gateway.idempotency;
 
+import io.taffrail.gateway.clusterclient.Committer;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.AtomicWrite;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes an {@link AtomicWrite} for forwarding between gateways: the topics; the records, each
- * with its topic's index, partition, timestamp, key, value and headers; and the offsets by group.
+ * with its topic's index, partition, timestamp, key, value and headers; the offsets by group; and the committing members, if any.
  */
 final class WriteCodec {
 
@@ -58,7 +59,8 @@ final class WriteCodec {
                                 out.number(offset.getValue());
                             });
                 });
-        return out.toBytes();
+        if (!write.members().isEmpty()) { out.list(write.members().values(), member -> { out.text(member.group()); out.text(member.memberId()); out.number(member.memberEpoch()); }); }
+return out.toBytes();
     }
 
     private static void bytes(FieldWriter out, byte @Nullable [] bytes) {
@@ -78,8 +80,9 @@ final class WriteCodec {
                 in.list(() -> new TopicRecord(topics.get(in.integer()), record(in)));
         Map<String, Map<TopicPartition, Long>> nextOffsets = new HashMap<>();
         in.list(() -> nextOffsets.put(in.text(), offsets(in)));
-        in.end();
-        return new AtomicWrite(records, nextOffsets);
+        Map<String, Committer> members = new HashMap<>();
+if (in.hasMore()) { in.list(() -> new Committer(in.text(), in.text(), in.integer())).forEach(member -> members.put(member.group(), member)); }
+in.end(); return new AtomicWrite(records, nextOffsets, members);
     }
 
     private static NewRecord record(FieldReader in) {

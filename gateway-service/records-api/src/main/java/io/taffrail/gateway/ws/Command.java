@@ -1,5 +1,6 @@
 package io.taffrail.gateway.ws;
 
+import io.taffrail.gateway.rest.write.FrameKey;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.TopicPartition;
@@ -62,11 +63,11 @@ sealed interface Command {
 
     record Unsubscribe(String id) implements Command {}
 
-    record Produce(String id, String topic, ProduceAcks acks, List<NewRecord> records)
+    record Produce(String id, String topic, ProduceAcks acks, List<NewRecord> records, @Nullable FrameKey key)
             implements Command {}
 
     /** Atomically writes records to any topics and commits group offsets. */
-    record Transact(String id, AtomicWrite write) implements Command {}
+    record Transact(String id, AtomicWrite write, @Nullable FrameKey key) implements Command {}
 
     /**
      * Watches a group's lag.

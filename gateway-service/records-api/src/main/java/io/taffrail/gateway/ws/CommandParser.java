@@ -1,5 +1,6 @@
 package io.taffrail.gateway.ws;
 
+import io.taffrail.gateway.rest.write.FrameKey;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.clusterclient.Isolation;
@@ -67,9 +68,9 @@ final class CommandParser {
                     "ack",
                     Set.of("offsets"),
                     "produce",
-                    Set.of("topic", "records", "acks"),
+                    Set.of("topic", "records", "acks", FrameKey.FIELD),
                     "transaction",
-                    Set.of("records", "offsets"),
+                    Set.of("records", "offsets", FrameKey.FIELD),
                     "lag",
                     Set.of("group"));
 
@@ -122,13 +123,7 @@ final class CommandParser {
                 case "unsubscribe" -> new Command.Unsubscribe(id);
                 case "produce" -> produce(id, fields, bytes, nowMs);
                 case "transaction" ->
-                        new Command.Transact(
-                                id,
-                                TransactionReader.read(
-                                        bytes,
-                                        fields.get("records"),
-                                        fields.get("offsets"),
-                                        nowMs));
+                        transaction(id, fields, bytes, from, to, nowMs);
                 case "lag" -> {
                     String group = fields.text("group", "");
                     yield new Command.WatchLag(id, group.isEmpty() ? null : group);
@@ -255,12 +250,15 @@ final class CommandParser {
                         "record " + records.size() + ": " + e.getMessage(), e);
             }
         }
-        return new Command.Produce(
-                id,
-                topic,
-                fields.option("acks", ProduceAcks.ALL, ProduceAcks::parse, "all, 1 or 0"),
-                records);
-    }
+        ProduceAcks acks = fields.option("acks", ProduceAcks.ALL, ProduceAcks::parse, "all, 1 or 0");
+JsonObject key = fields.get(FrameKey.FIELD);
+return new Command.Produce(id, topic, acks, records, key == null ? null : FrameKey.ofRecords(key, topic, acks, array.raw())); }
+
+private static Command transaction(String id, JsonFields fields, byte[] bytes, int from, int to, long nowMs) {
+ JsonObject key = fields.get(FrameKey.FIELD);
+ return new Command.Transact(id, TransactionReader.read(bytes, fields.get("records"), fields.get("offsets"), nowMs),
+  key == null ? null : FrameKey.ofTransaction(key, JsonObject.without(Set.of("type", "id", FrameKey.FIELD), bytes, from, to)));
+}
 
     /** {@code "offsets":[{"topic":"t","partition":0,"offset":42}]}. */
     private static Map<TopicPartition, Long> acknowledged(JsonFields fields, byte[] bytes) {

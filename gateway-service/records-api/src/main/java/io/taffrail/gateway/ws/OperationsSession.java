@@ -48,7 +48,7 @@ final class OperationsSession implements Session {
     private final SocketProducer producer;
     private final NoticeQueue notices;
     private final SubscriptionNumbers numbers = new SubscriptionNumbers();
-    private @Nullable SocketTransactions transactions;
+    
     private @Nullable CallResult<ReaderStart> firstStart;
 
     /**
@@ -76,7 +76,7 @@ final class OperationsSession implements Session {
         this.first = first;
         this.lags = new LagStreams(socket, services.lags(), caller);
         this.queues = new QueueStreams(socket, notices, services.queues(), caller);
-        this.producer = new SocketProducer(socket, services, caller);
+        this.producer = new SocketProducer(socket, services, caller, running.values());
     }
 
     /** Sets the start position of the first subscription. */
@@ -156,7 +156,7 @@ final class OperationsSession implements Session {
             case Command.Seek seek -> seek(seek);
             case Command.Unsubscribe unsubscribe -> unsubscribe(unsubscribe.id());
             case Command.Produce produce -> producer.produce(produce);
-            case Command.Transact transact -> producer.transact(transact, transactions());
+            case Command.Transact transact -> producer.transact(transact);
             case Command.WatchLag watch -> {
                 if (canOpen(watch.id())) {
                     lags.start(watch.id(), watch.group());
@@ -205,7 +205,7 @@ final class OperationsSession implements Session {
             case ReaderStart.Member joining -> {
                 GroupSubscription member =
                         services.groups().open(options, joining, sink, notices(command.id(), sink));
-                transactions().joined(member.group());
+                producer.transactions().joined(member.group());
                 if (sendsResponse) {
                     send(
                             ServerFrames.joining(
@@ -311,7 +311,7 @@ final class OperationsSession implements Session {
         }
         GroupSubscription member = subscription.group();
         countPending(1);
-        transactions()
+        producer.transactions()
                 .acknowledge(
                         ack.lastOffsets().keySet(), () -> member.acknowledge(ack.lastOffsets()))
                 .thenAccept(response -> {
@@ -325,13 +325,7 @@ final class OperationsSession implements Session {
                 .whenComplete((_, _) -> countPending(-1));
     }
 
-    /** Created on demand, because most sockets only read. */
-    private SocketTransactions transactions() {
-        if (transactions == null) {
-            transactions = new SocketTransactions(running.values());
-        }
-        return transactions;
-    }
+    
 
     private boolean isUsed(int number) {
         return running.values().stream().anyMatch(entry -> entry.number() == number);

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.ws;
 
+import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.rest.read.PartitionList;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.Problem;
@@ -155,9 +156,9 @@ final class ServerFrames {
         return out.ascii("]}");
     }
 
-    static JsonBytes committed(String id, List<TopicRecord> records, RecordPositions positions) {
-        JsonBytes out = begin("committed", id).raw((byte) ',');
-        TransactionResults.append(out, records, positions);
+    /** The response to a transaction, or to a produce frame with an idempotency key. */
+static JsonBytes written(String type, String id, List<TopicRecord> records, Written written) { JsonBytes out = begin(type, id).ascii(written.isRepeated() ? ",\"replayed\":true," : ",");
+TransactionResults.append(out, records, written.places(), type.equals("committed"));
         return out.raw((byte) '}');
     }
 

@@ -1,5 +1,12 @@
 package io.taffrail.gateway.ws;
 
+import java.util.Collection;
+import io.taffrail.gateway.transaction.TopicRecord;
+import io.taffrail.gateway.rest.write.WritePipeline;
+import io.taffrail.gateway.rest.write.KeyedSender;
+import io.taffrail.gateway.rest.write.KeyedFrame;
+import io.taffrail.gateway.rest.write.FrameKey;
+import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
@@ -30,31 +37,36 @@ final class SocketProducer {
     private final Socket socket;
     private final SocketServices services;
     private final CallerAccess caller;
-    private volatile @Nullable Replies replies;
+    private final Collection<SocketSubscription> running;
+private @Nullable SocketTransactions transactions;
+private volatile @Nullable Replies replies;
 
-    SocketProducer(Socket socket, SocketServices services, CallerAccess caller) {
+    /**
+ * @param running a view of the socket's subscriptions
+ */
+SocketProducer(Socket socket, SocketServices services, CallerAccess caller, Collection<SocketSubscription> running) { this.running = running;
         this.socket = socket;
         this.services = services;
         this.caller = caller;
     }
 
-    void produce(Command.Produce command) {
-        produce(command.id(), command.topic(), command.records(), command.acks());
-    }
+    /** Created on demand, because most sockets only read. */
+SocketTransactions transactions() { if (transactions == null) { transactions = new SocketTransactions(running); } return transactions; }
 
     /** Blocks the socket's input while the client sends faster than it can or may write. */
-    void produce(String id, String topic, List<NewRecord> records, ProduceAcks acks) {
+    void produce(Command.Produce command) { String id = command.id(); String topic = command.topic(); List<NewRecord> records = command.records();
         if (!awaitTurn()) {
             return;
         }
         switch (services.pipeline().topics().findOrCreate(topic, caller)) {
             case CallResult.Failure<TopicImage>(Rejection why) -> reject(id, Problem.of(why));
-            case CallResult.Success<TopicImage>(TopicImage found) ->
+            case CallResult.Success<TopicImage>(TopicImage found) when command.key() != null -> writeAtomically(new Atomic(id, AtomicWrite.of(topic, records), command.key(), found));
+case CallResult.Success<TopicImage>(TopicImage found) ->
                     replies()
                             .add(
                                     id,
                                     records,
-                                    services.pipeline().send(caller, found, records, acks));
+                                    services.pipeline().send(caller, found, records, command.acks()));
         }
     }
 
@@ -80,17 +92,22 @@ final class SocketProducer {
         return socket.acceptsMessages();
     }
 
-    /** Blocks the socket's input until there is memory for the records. */
-    void transact(Command.Transact command, SocketTransactions members) {
-        if (!awaitTurn()) {
-            return;
-        }
-        long bytes = command.write().weightBytes();
+    void transact(Command.Transact command) { if (awaitTurn()) { writeAtomically(new Atomic(command.id(), command.write(), command.key(), null)); } }
+
+/**
+ * A frame that is written in a transaction.
+ *
+ * @param topic that of a produce frame; null for a transaction frame
+ */
+private record Atomic(String id, AtomicWrite write, @Nullable FrameKey key, @Nullable TopicImage topic) {}
+
+/** Blocks the socket's input until there is memory for the records. */
+private void writeAtomically(Atomic frame) { long bytes = frame.write().weightBytes(); int copies = frame.key() == null ? 2 : WritePipeline.HEAP_PER_STORED_BYTE;
         int permits = (int) Math.min(bytes, WAITING_BYTES_MAX);
         waitingBytes.acquireUninterruptibly(permits);
         ReservedMemory reserved;
         try {
-            reserved = services.pipeline().bodies().memory().atomic().takeInProgress(2 * bytes);
+            reserved = services.pipeline().bodies().memory().atomic().takeInProgress(copies * bytes);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             socket.disconnect();
@@ -104,36 +121,46 @@ final class SocketProducer {
                     waitingBytes.release(permits);
                 };
         try {
-            replies().add(submit(command, members, expanded).whenComplete((_, _) -> release.run()));
+            replies().add(submit(frame, expanded).whenComplete((_, _) -> release.run()));
         } catch (RuntimeException e) {
             release.run();
             throw e;
         }
     }
 
-    private CompletableFuture<JsonBytes> submit(
-            Command.Transact command, SocketTransactions members, ExpandedRecords expanded) {
-        String id = command.id();
-        return switch (services.validator().admit(caller, command.write(), expanded)) {
-            case CallResult.Failure<AtomicWrite>(Rejection why) ->
-                    members.write(
-                                    command.write(),
-                                    _ -> CompletableFuture.completedFuture(CallResult.failure(why)))
-                            .thenApply(_ -> ServerFrames.error(id, why));
-            case CallResult.Success<AtomicWrite>(AtomicWrite write) -> {
-                caller.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
-                yield members.write(write, services.transactions()::write)
-                        .thenApply(result ->
-                                result.fold(
-                                        positions ->
-                                                ServerFrames.committed(
-                                                        id, command.write().records(), positions),
-                                        why -> ServerFrames.error(id, why)));
-            }
-        };
-    }
+    private CompletableFuture<JsonBytes> submit(Atomic frame, ExpandedRecords expanded) {
+ FrameKey key = frame.key();
+ TopicImage topic = frame.topic();
+ AtomicWrite requested = key == null ? frame.write() : key.seeded(caller, frame.write());
+ CallResult<AtomicWrite> validated = topic == null ? services.validator().admit(caller, requested, expanded)
+    : services.validator().admit(caller, topic, requested.records().stream().map(TopicRecord::record).toList(), expanded);
+ var result = key == null ? write(requested, validated) : writeOnce(requested, validated, services.pipeline().keyedFrame(caller, key, topic, requested));
+ String type = topic == null ? "committed" : "produced";
+ return result.thenApply(outcome -> outcome.fold(written -> ServerFrames.written(type, frame.id(), requested.records(), written), why -> ServerFrames.error(frame.id(), KeyedSender.problem(why))));
+}
 
-    private Replies replies() {
+/** An invalid frame also takes its turn, so that later ones do not commit offsets past it. */
+private CompletableFuture<CallResult<Written>> write(AtomicWrite requested, CallResult<AtomicWrite> validated) {
+ return switch (validated) {
+  case CallResult.Failure<AtomicWrite>(Rejection why) -> transactions().write(requested, _ -> failure(why), SocketProducer::failure);
+  case CallResult.Success<AtomicWrite>(AtomicWrite write) -> {
+    caller.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
+    yield transactions().write(write, this::writeInPool, SocketProducer::failure); }
+ };
+}
+
+private CompletableFuture<CallResult<Written>> writeInPool(AtomicWrite write) {
+ return services.transactions().write(write).thenApply(result -> result.map(positions -> new Written(false, positions)));
+}
+
+private CompletableFuture<CallResult<Written>> writeOnce(AtomicWrite requested, CallResult<AtomicWrite> validated, KeyedFrame keyed) {
+ return validated.fold(write -> transactions().write(write, keyed::write, keyed::replayOr),
+   why -> transactions().write(requested, _ -> keyed.replayInvalid(why), _ -> keyed.replayInvalid(why)));
+}
+
+private static CompletableFuture<CallResult<Written>> failure(Rejection why) { return CompletableFuture.completedFuture(CallResult.failure(why)); }
+
+private Replies replies() {
         Replies known = replies;
         if (known == null) {
             known = new Replies(socket);

@@ -1,10 +1,12 @@
 package io.taffrail.gateway.ws;
 
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.GroupSubscription;
 import io.taffrail.gateway.transaction.AtomicWrite;
-import io.taffrail.gateway.transaction.RecordPositions;
+
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Collection;
 import java.util.Collections;
@@ -59,14 +61,15 @@ final class SocketTransactions {
     /**
      * A transaction that was queued behind a failed one fails too, because it would commit offsets
      * past the failed transaction's records.
-     */
-    CompletableFuture<CallResult<RecordPositions>> write(
+ *
+ * @param onFenced gives the result if the member may not commit the offsets, which an earlier attempt may have done
+ */
+    CompletableFuture<CallResult<Written>> write(
             AtomicWrite write,
-            Function<AtomicWrite, CompletableFuture<CallResult<RecordPositions>>> pool) {
-        Set<TopicPartition> read = new HashSet<>();
+            Function<AtomicWrite, CompletableFuture<CallResult<Written>>> pool, Function<Rejection, CompletableFuture<CallResult<Written>>> onFenced) { Set<TopicPartition> read = new HashSet<>();
         write.nextOffsets().values().forEach(offsets -> read.addAll(offsets.keySet()));
         var fenced = fenced(write, pool);
-        return inOrder(read, () -> fenced.apply(write));
+        return inOrder(read, () -> fenced.apply(write).thenCompose(result -> result instanceof CallResult.Failure<Written>(Rejection why) && why.reason() == ErrorCode.ILLEGAL_GENERATION ? onFenced.apply(why) : CompletableFuture.completedFuture(result)));
     }
 
     /** Blocks the socket's input while too many acknowledgements wait for their commits. */
@@ -92,9 +95,9 @@ final class SocketTransactions {
         return started.thenCompose(result -> result);
     }
 
-    private CompletableFuture<CallResult<RecordPositions>> inOrder(
+    private CompletableFuture<CallResult<Written>> inOrder(
             Set<TopicPartition> read,
-            Supplier<CompletableFuture<CallResult<RecordPositions>>> transaction) {
+            Supplier<CompletableFuture<CallResult<Written>>> transaction) {
         if (last.isDone()) {
             failed.clear();
         }
@@ -102,7 +105,7 @@ final class SocketTransactions {
                 last.thenCompose(_ ->
                                 Collections.disjoint(failed, read)
                                         ? transaction.get()
-                                        : SocketTransactions.<RecordPositions>afterFailure())
+                                        : SocketTransactions.<Written>afterFailure())
                         .whenComplete((response, _) ->
                                 response.accept(_ -> {}, _ -> failed.addAll(read)));
         last = result;
@@ -117,9 +120,9 @@ final class SocketTransactions {
                                 + " failed: retry both in order"));
     }
 
-    private Function<AtomicWrite, CompletableFuture<CallResult<RecordPositions>>> fenced(
+    private Function<AtomicWrite, CompletableFuture<CallResult<Written>>> fenced(
             AtomicWrite write,
-            Function<AtomicWrite, CompletableFuture<CallResult<RecordPositions>>> pool) {
+            Function<AtomicWrite, CompletableFuture<CallResult<Written>>> pool) {
         var next = pool;
         for (var entry : write.nextOffsets().entrySet()) {
             Map<TopicPartition, Long> offsets = entry.getValue();

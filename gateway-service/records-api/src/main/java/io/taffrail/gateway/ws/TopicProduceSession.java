@@ -1,5 +1,8 @@
 package io.taffrail.gateway.ws;
 
+import java.util.Set;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.rest.write.FrameKey;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.Problem;
@@ -40,7 +43,7 @@ final class TopicProduceSession implements Session {
         this.topic = topic;
         this.acks = acks;
         this.isEnvelope = isEnvelope;
-        this.producer = new SocketProducer(socket, services, caller);
+        this.producer = new SocketProducer(socket, services, caller, List.of());
     }
 
     @Override
@@ -56,24 +59,20 @@ final class TopicProduceSession implements Session {
     @Override
     public void text(byte[] bytes, int from, int to) {
         long nowMs = services.clock().nowMs();
-        NewRecord record;
-        try {
-            record =
-                    isEnvelope
-                            ? RecordEnvelope.parse(
-                                    bytes, Utf8.afterByteOrderMark(bytes, from, to), to, nowMs)
-                            : new NewRecord(
-                                    null,
-                                    Arrays.copyOfRange(bytes, from, to),
-                                    List.of(),
-                                    NewRecord.ANY_PARTITION,
-                                    nowMs);
-        } catch (RecordEnvelope.Malformed e) {
-            producer.reject("", Problem.badRequest(String.valueOf(e.getMessage())));
-            return;
-        }
-        producer.produce("", topic, List.of(record), acks);
-    }
+        Command.Produce command;
+try { command = isEnvelope ? envelope(bytes, Utf8.afterByteOrderMark(bytes, from, to), to, nowMs) : value(Arrays.copyOfRange(bytes, from, to), nowMs);
+} catch (RecordEnvelope.Malformed | IllegalArgumentException e) { producer.reject("", Problem.badRequest(String.valueOf(e.getMessage()))); return; }
+producer.produce(command); }
+
+private Command.Produce value(byte[] value, long nowMs) {
+ var record = new NewRecord(null, value, List.of(), NewRecord.ANY_PARTITION, nowMs);
+ return new Command.Produce("", topic, acks, List.of(record), null); }
+
+private Command.Produce envelope(byte[] bytes, int from, int to, long nowMs) throws RecordEnvelope.Malformed {
+ NewRecord record = RecordEnvelope.parse(bytes, from, to, nowMs, FrameKey.FIELD);
+ JsonObject key = null;
+ for (var fields = new JsonObject(bytes, from, to); fields.next(); ) { if (fields.name().equals(FrameKey.FIELD) && !fields.isNull()) { key = fields.field(); } }
+ return new Command.Produce("", topic, acks, List.of(record), key == null ? null : FrameKey.ofRecords(key, topic, acks, JsonObject.without(Set.of(FrameKey.FIELD), bytes, from, to))); }
 
     @Override
     public void awaitResponses() throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest.write;
 
+import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -83,9 +84,7 @@ public final class KeyedSender {
         return start(
                 call,
                 () ->
-                        key.finish(
-                                call.caller(),
-                                BackupConfigs.idempotencyScope(topics.image(), topic)),
+                        hashes(call.caller(), key, topic),
                 validation);
     }
 
@@ -102,10 +101,14 @@ public final class KeyedSender {
             Supplier<CallResult<AtomicWrite>> validation) {
         return finish(
                 call,
-                start(call, () -> key.finish(call.caller(), topicIds(requested)), validation));
+                start(call, () -> hashes(call.caller(), key, requested), validation));
     }
 
-    private List<String> topicIds(AtomicWrite write) {
+    Hashes hashes(CallerAccess caller, RequestKey key, TopicImage topic) { return key.finish(caller, BackupConfigs.idempotencyScope(topics.image(), topic)); }
+
+Hashes hashes(CallerAccess caller, RequestKey key, AtomicWrite transaction) { return key.finish(caller, topicIds(transaction)); }
+
+private List<String> topicIds(AtomicWrite write) {
         MetadataImage image = topics.image();
         return write.records().stream()
                 .map(TopicRecord::topic)
@@ -128,33 +131,34 @@ public final class KeyedSender {
         try {
             write = orProblem(validation.get());
         } catch (ProblemException invalid) {
-            if (!MAY_HAVE_BEEN_VALID.contains(invalid.problem().status())) {
+            if (!mayHaveBeenValid(invalid.problem())) {
                 throw invalid;
             }
-            Hashes hashes = hashing.get();
-            Written earlier =
-                    findLegacy(call, hashes)
-                            .or(() -> orProblem(writes.find(current(hashes)).join()))
-                            .orElseThrow(() -> invalid);
-            onRepeated.run();
-            return () -> earlier;
-        }
-        Hashes hashes = hashing.get();
-        CompletableFuture<CallResult<Written>> result =
-                findLegacy(call, hashes)
-                        .map(found -> CompletableFuture.completedFuture(CallResult.of(found)))
-                        .orElseGet(() -> writes.write(current(hashes), write));
-        return () -> {
-            Written written = orProblem(result.join());
-            if (written.isRepeated()) {
-                onRepeated.run();
-            } else {
-                recordsIn.accept(write.records().size());
-                call.caller().recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
-            }
-            return written;
-        };
-    }
+            Written earlier = orProblem(find(call.caller(), hashing.get()).join()).orElseThrow(() -> invalid);
+ return () -> earlier; }
+ var result = write(call.caller(), hashing.get(), write);
+ return () -> orProblem(result.join()); }
+
+static boolean mayHaveBeenValid(Problem rejection) { return MAY_HAVE_BEEN_VALID.contains(rejection.status()); }
+
+/** Writes validated records, unless an earlier request has. */
+CompletableFuture<CallResult<Written>> write(CallerAccess caller, Hashes hashes, AtomicWrite write) {
+  return findLegacy(caller, hashes)
+     .thenCompose(legacy -> legacy.thenRequest(found -> found.isPresent() ? CompletableFuture.completedFuture(CallResult.of(found.get())) : writes.write(current(hashes), write)))
+     .thenApply(result -> result.map(written -> count(caller, write, written)));
+}
+
+private Written count(CallerAccess caller, AtomicWrite write, Written written) {
+  if (written.isRepeated()) { onRepeated.run(); } else { recordsIn.accept(write.records().size()); caller.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes()); }
+  return written;
+}
+
+/** What an earlier request with the key has written. */
+CompletableFuture<CallResult<Optional<Written>>> find(CallerAccess caller, Hashes hashes) {
+  return findLegacy(caller, hashes)
+     .thenCompose(legacy -> legacy.thenRequest(found -> found.isPresent() ? CompletableFuture.completedFuture(legacy) : writes.find(current(hashes))))
+     .thenApply(result -> { result.accept(found -> found.ifPresent(_ -> onRepeated.run()), _ -> {}); return result; });
+}
 
     /** Below that feature level, gateways of earlier releases must also be able to find the key. */
     private IdempotencyKey current(Hashes hashes) {
@@ -163,18 +167,14 @@ public final class KeyedSender {
     }
 
     /** Finds what the request wrote before the feature level was raised. */
-    private Optional<Written> findLegacy(HttpCall call, Hashes hashes) {
-        if (current(hashes).equals(hashes.legacy())) {
-            return Optional.empty();
-        }
-        CallResult<Optional<Written>> found = writes.find(hashes.legacy()).join();
-        // A token shares its legacy keys with its user and the user's other tokens.
-        boolean isOfAnotherCaller =
-                call.caller().scope() != null
-                        && found instanceof CallResult.Failure<Optional<Written>>(Rejection why)
-                        && why.reason() == ErrorCode.INVALID_RECORD;
-        return isOfAnotherCaller ? Optional.empty() : orProblem(found);
-    }
+    private CompletableFuture<CallResult<Optional<Written>>> findLegacy(CallerAccess caller, Hashes hashes) {
+ CallResult<Optional<Written>> none = CallResult.of(Optional.empty());
+ if (current(hashes).equals(hashes.legacy())) { return CompletableFuture.completedFuture(none); }
+ return writes.find(hashes.legacy()).thenApply(found -> {
+   // A token shares its legacy keys with its user and the user's other tokens.
+   boolean isOfAnotherCaller = caller.scope() != null && found instanceof CallResult.Failure<Optional<Written>>(Rejection why) && why.reason() == ErrorCode.INVALID_RECORD;
+   return isOfAnotherCaller ? none : found; });
+}
 
     private static RecordPositions finish(HttpCall call, Supplier<Written> write) {
         Written written = write.get();
@@ -191,7 +191,8 @@ public final class KeyedSender {
         };
     }
 
-    private static Problem problem(Rejection why) {
+    /** The error for the rejection of a keyed write. */
+public static Problem problem(Rejection why) {
         return why.reason() == ErrorCode.DUPLICATE_RESOURCE
                 ? new Problem(409, 409, "under-way", "In progress", why.message(), true)
                 : Problem.of(why);

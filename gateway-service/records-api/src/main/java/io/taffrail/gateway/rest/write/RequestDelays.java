@@ -61,7 +61,7 @@ public final class RequestDelays {
         }
         boolean mayHaveDelays =
                 delay != null || (key != null && !isSingle && NdjsonLines.hasEnvelopes(call));
-        return new RequestDelays(delay, key != null && mayHaveDelays ? key.seed(call) : null);
+        return new RequestDelays(delay, key != null && mayHaveDelays ? key.seed(call.caller(), call.path()) : null);
     }
 
     /** Whether the request as a whole has a delay. */
@@ -168,11 +168,11 @@ public final class RequestDelays {
     }
 
     /** Gives the records of a transaction with a key their repeatable ids. */
-    static AtomicWrite seeded(HttpCall call, RequestKey key, AtomicWrite write) {
+    static AtomicWrite seeded(UUID seed, AtomicWrite write) {
         if (write.records().stream().allMatch(each -> each.record().delay() == null)) {
             return write;
         }
-        var delays = new RequestDelays(null, key.seed(call));
+        var delays = new RequestDelays(null, seed);
         List<TopicRecord> records = new ArrayList<>();
         for (TopicRecord each : write.records()) {
             records.add(new TopicRecord(each.topic(), delays.apply(each.record(), 0)));

@@ -53,12 +53,12 @@ public final class TransactionsServlet extends RouteServlet {
             AtomicWrite requested = read(body.bytes());
             if (key != null) {
                 key.update(body.bytes());
-                requested = RequestDelays.seeded(call, key, requested);
+                requested = RequestDelays.seeded(key.seed(caller, call.path()), requested);
             }
             RecordPositions positions = pipeline.transact(call, key, requested);
             var out = new JsonBytes(64 + 96 * positions.count());
             out.raw((byte) '{');
-            TransactionResults.append(out, requested.records(), positions);
+            TransactionResults.append(out, requested.records(), positions, true);
             RetentionWarning.append(out, warnings(requested, positions));
             out.ascii("}\n");
             call.send(200, "application/json", out.array(), out.size());

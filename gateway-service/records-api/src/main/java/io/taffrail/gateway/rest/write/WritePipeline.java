@@ -47,7 +47,7 @@ public final class WritePipeline {
      * A write with an idempotency key is encoded for the key's owner, decoded there, and copied
      * into batches.
      */
-    static final int HEAP_PER_STORED_BYTE = 4;
+    public static final int HEAP_PER_STORED_BYTE = 4;
 
     /** Smaller requests reserve no memory. */
     private static final int SMALL_BYTES = HeldBytes.FIRST_BYTES;
@@ -300,7 +300,16 @@ public final class WritePipeline {
         }
     }
 
-    /** A record that is in its topic. */
+    /**
+ * Call it after the validation, which may create topics.
+ *
+ * @param topic null for a transaction
+ */
+public KeyedFrame keyedFrame(CallerAccess caller, FrameKey key, @Nullable TopicImage topic, AtomicWrite requested) {
+ return new KeyedFrame(keyed, caller, topic == null ? keyed.hashes(caller, key.key(), requested) : keyed.hashes(caller, key.key(), topic));
+}
+
+/** A record that is in its topic. */
     public record Stored(RecordPosition position, boolean isRepeated) {}
 
     /** A write in progress. */
