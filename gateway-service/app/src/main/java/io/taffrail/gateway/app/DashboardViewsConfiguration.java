@@ -1,5 +1,6 @@
 package io.taffrail.gateway.app;
 
+import io.taffrail.gateway.rest.write.RejectedLines;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.alerts.ClusterNotices;
@@ -107,14 +108,14 @@ class DashboardViewsConfiguration {
             LocalNotices local,
             InboundIndex inbound,
             WebhookWorkers webhooks,
-            AbandonedUploads uploads,
+            AbandonedUploads uploads, RejectedLines lines,
             ClusterMetadata cluster,
             BrokerProbe probe,
             GatewayTime time,
             MeterRegistry meters) {
         local.add(() -> inbound.notices(time.clock().nowMs()));
         local.add(webhooks::notices);
-        local.add(uploads::notices);
+        local.add(uploads::notices); local.add(lines::notices);
         var notices =
                 new ClusterNotices(
                         properties.nodeId(), local, cluster::image, probe::notices, time.clock());

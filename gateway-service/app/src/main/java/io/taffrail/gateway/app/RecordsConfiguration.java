@@ -1,5 +1,6 @@
 package io.taffrail.gateway.app;
 
+import io.taffrail.gateway.rest.write.RejectedLines;
 import io.taffrail.gateway.rest.read.AckEndpoint;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -149,8 +150,11 @@ class RecordsConfiguration {
     }
 
     @Bean
+RejectedLines rejectedLines(GatewayTime time, ClusterMetadata metadata) { return new RejectedLines(time.clock(), id -> metadata.image().topic(id) != null); }
+
+@Bean
     WritePipeline writePipeline(
-            AbandonedUploads abandoned,
+            RejectedLines rejected,AbandonedUploads abandoned,
             TopicDirectory topics,
             BatchingProducer producer,
             AtomicWriteValidator admission,
@@ -169,7 +173,7 @@ class RecordsConfiguration {
                 bodies,
                 streams,
                 properties.uploadResults(),
-                abandoned,
+                abandoned, rejected,
                 recordsIn.counter()::increment);
     }
 

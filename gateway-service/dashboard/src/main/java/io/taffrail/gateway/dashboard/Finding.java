@@ -53,6 +53,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         WEBHOOK_BLOCKED("warn"),
         WEBHOOK_FAILING("warn"),
         UPLOAD_ABANDONED("warn"),
+LINES_REJECTED("warn"),
         SCHEDULE_FULL("warn"),
         SCHEDULE_LATE("warn"),
         SCHEDULE_FAILED("warn"),
@@ -114,7 +115,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
                 switch (impact) {
                     case GROUP_LAG -> "group";
                     case UNREAD_AT_RISK -> LossFindings.pageOf(alert);
-                    case UPLOAD_ABANDONED -> "topic";
+                    case UPLOAD_ABANDONED, LINES_REJECTED -> "topic";
                     case QUEUE_PROBLEM, QUEUE_LAG, WEBHOOK_BLOCKED, WEBHOOK_FAILING -> "queues";
                     case INBOUND_BLOCKED, INBOUND_REJECTED, INBOUND_UNVERIFIED -> "inbound";
                     case CERTIFICATE_EXPIRES -> "brokers";

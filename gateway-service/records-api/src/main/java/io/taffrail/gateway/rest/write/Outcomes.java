@@ -194,7 +194,10 @@ public final class Outcomes implements AutoCloseable {
         return rejectedCount;
     }
 
-    /** The last rejection, or null if there is none. */
+    /** The different rejections. */
+List<Rejection> rejections() { return rejections; }
+
+/** The last rejection, or null if there is none. */
     @Nullable Rejection lastRejection() {
         return lastRejection;
     }

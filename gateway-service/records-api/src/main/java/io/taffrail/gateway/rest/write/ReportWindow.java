@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest.write;
 
+import java.util.function.Consumer;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.produce.Deliveries;
@@ -32,6 +33,7 @@ public final class ReportWindow implements Deliveries {
     private final UnreadResults unread;
     private final boolean isClientReading;
     private final ReportFormat format;
+private final Consumer<Problem> onRejected;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final CountDownLatch reported = new CountDownLatch(1);
@@ -87,7 +89,7 @@ public final class ReportWindow implements Deliveries {
      * @param isClientReading whether the sender waits when too many reports are unread. Otherwise
      *     further ones are only counted
      */
-    ReportWindow(UnreadResults unread, ReportFormat format, boolean isClientReading) {
+    ReportWindow(UnreadResults unread, ReportFormat format, boolean isClientReading, Consumer<Problem> onRejected) { this.onRejected = onRejected;
         this.unread = unread;
         this.isClientReading = isClientReading;
         this.format = format;
@@ -301,7 +303,7 @@ public final class ReportWindow implements Deliveries {
             }
         } else {
             failedCount++;
-            lastRejection = rejection;
+            lastRejection = rejection; onRejected.accept(rejection);
             if (listsFailed) {
                 reportOmitted(lines);
                 format.rejected(lines, rejection);

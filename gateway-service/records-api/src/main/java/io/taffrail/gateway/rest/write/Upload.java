@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest.write;
 
+import java.util.function.Consumer;
 import io.taffrail.gateway.body.RequestBody;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -38,10 +39,10 @@ final class Upload {
             ResultTiming timing,
             int okStatus,
             ReportFormat format,
-            Spool spool) {
+            Spool spool, Consumer<Problem> onRejected) {
         var unread = new UnreadResults(spool, UnreadResults.BYTES_MAX);
         this.call = call;
-        this.reports = new ReportWindow(unread, format, timing == ResultTiming.STREAM);
+        this.reports = new ReportWindow(unread, format, timing == ResultTiming.STREAM, onRejected);
         this.response = new UploadResponse(call, body, timing, okStatus, format, reports, unread);
     }
 

@@ -66,6 +66,7 @@ public final class WritePipeline {
     private final long storedBytesMax;
     private final ResultTiming defaultTiming;
     private final AbandonedUploads abandoned;
+private final RejectedLines rejected;
     private final IntConsumer recordsIn;
 
     /**
@@ -81,8 +82,7 @@ public final class WritePipeline {
             BodyReader bodies,
             HttpStreams streams,
             ResultTiming defaultTiming,
-            AbandonedUploads abandoned,
-            IntConsumer recordsIn) {
+            AbandonedUploads abandoned, RejectedLines rejected, IntConsumer recordsIn) { this.rejected = rejected;
         this.abandoned = abandoned;
         this.streams = streams;
         this.defaultTiming = defaultTiming;
@@ -223,7 +223,8 @@ public final class WritePipeline {
                     sendLong(call.caller(), body.get(), topic.get(), acks, outcomes);
                 }
             }
-            isDone = true;
+            if (outcomes.rejectedCount() > 0) { outcomes.rejections().stream().map(Problem::of).forEach(rejected.ofRequest(topic.get())); }
+isDone = true;
             return outcomes;
         } finally {
             if (!isDone) {
@@ -253,7 +254,7 @@ public final class WritePipeline {
                         : streams.enterRequest()) {
             int okStatus = acks == ProduceAcks.NONE || RequestDelays.areIn(call) ? 202 : 200;
             var body = new WatchedBody(text);
-            new Upload(call, body, timing, okStatus, format, streams.spool())
+            new Upload(call, body, timing, okStatus, format, streams.spool(), rejected.ofRequest(topic))
                     .run(
                             reports -> {
                                 try (var record = new GrowingRecord(memory)) {
