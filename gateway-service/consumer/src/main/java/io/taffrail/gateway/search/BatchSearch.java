@@ -1,5 +1,6 @@
 package io.taffrail.gateway.search;
 
+import java.util.function.LongConsumer;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.filter.RecordMatcher;
 import io.taffrail.protocol.records.BatchHeader;
@@ -29,6 +30,7 @@ final class BatchSearch implements AutoCloseable {
     }
 
     private RecordMatcher matcher;
+private LongConsumer onRecord = _ -> {};
     private final LargeRecordLock turn = new LargeRecordLock();
     private BatchReader reader = Read.newReader();
 
@@ -43,6 +45,9 @@ final class BatchSearch implements AutoCloseable {
     void use(RecordMatcher other) {
         matcher = other;
     }
+
+/** The listener gets the offset of every record, whether or not it matches. */
+void observe(LongConsumer listener) { onRecord = listener; }
 
     /**
      * Searches the records from {@code from} to {@code to}, exclusive.
@@ -87,7 +92,8 @@ final class BatchSearch implements AutoCloseable {
                 // The bytes of a record with a schema do not show whether it matches.
                 isWanted = isWanted || matcher.isEncoded(reader);
                 long offset = reader.offset();
-                hasMore = offset < to;
+                onRecord.accept(offset);
+hasMore = offset < to;
                 if (isWanted && hasMore && offset >= from && matcher.matches(reader)) {
                     boolean continues = match.found(reader);
                     next = offset + 1;

@@ -48,6 +48,7 @@ public final class Search implements AutoCloseable {
     private long bytes;
     private long found;
     private int failedAttempts;
+private boolean hasMissedKey;
     private String matchedTopic = "";
 
     Search(SearchPlan plan, PartitionReader reader, Searches searches) {
@@ -78,7 +79,7 @@ public final class Search implements AutoCloseable {
 
     /** Whether the range is exhausted or a limit is reached. */
     public boolean isEnded() {
-        return isLimited() || isAtEnd();
+        return isLimited() || records == total;
     }
 
     /** Whether the match limit or the byte limit is reached. */
@@ -92,8 +93,7 @@ public final class Search implements AutoCloseable {
     }
 
     /** Whether the whole range has been searched. */
-    public boolean isAtEnd() {
-        return records == total;
+    public boolean isAtEnd() { return records == total && !mayLackKeys();
     }
 
     public SearchProgress progress() {
@@ -121,12 +121,11 @@ public final class Search implements AutoCloseable {
      */
     public @Nullable Rejection step(MatchSink matches) throws InterruptedException {
         Rejection failure = searchNext(matches);
-        return failure == null && snapshot != null && !snapshot.isIntact()
-                ? new Rejection(
-                        ErrorCode.LEADER_NOT_AVAILABLE,
-                        "the listing may be incomplete, because the gateway has no memory for the keys that changed"
-                                + " during it, or a log was truncated: retry")
-                : failure;
+        return failure == null && mayLackKeys() ? new Rejection(ErrorCode.LEADER_NOT_AVAILABLE,
+"the listing may be incomplete, because keys that changed during it were compacted or exceed the gateway's memory, or a log was truncated: retry") : failure; }
+
+/** Keys that a table listing has missed follow its range, so a next page has them. */
+private boolean mayLackKeys() { return hasMissedKey || (snapshot != null && !snapshot.isIntact());
     }
 
     private @Nullable Rejection searchNext(MatchSink matches) throws InterruptedException {
@@ -168,8 +167,10 @@ public final class Search implements AutoCloseable {
 
     private @Nullable Rejection search(
             Cursor cursor, Fetched fetched, long fetchedTo, MatchSink matches) {
-        if (!fetched.batches().hasRemaining()) {
-            moveTo(cursor, fetchedTo);
+        var expected = new ExpectedOffsets(cursor.position(), snapshot == null ? new long[0] : snapshot.replaced(cursor.partition(), cursor.position(), fetchedTo, fetched.endOffset(), reader.sleeper()));
+batches.observe(expected::onRecord);
+if (!fetched.batches().hasRemaining()) {
+            moveTo(cursor, fetchedTo); hasMissedKey |= expected.isAnyMissingBefore(cursor.position());
             return null;
         }
         failedAttempts = 0;
@@ -181,7 +182,7 @@ public final class Search implements AutoCloseable {
         switch (searchedTo) {
             case CallResult.Success<Long>(Long next) -> {
                 bytes += fetched.batches().remaining();
-                records += cursor.searchedUpTo(next);
+                records += cursor.searchedUpTo(next); hasMissedKey |= expected.isAnyMissingBefore(cursor.position());
                 if (next < Math.min(fetchedTo, cursor.end())) {
                     releaseMemory();
                 }

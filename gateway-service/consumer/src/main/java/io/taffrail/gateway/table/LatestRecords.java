@@ -1,5 +1,6 @@
 package io.taffrail.gateway.table;
 
+import java.util.stream.LongStream;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.keys.KeyIndex;
 import io.taffrail.protocol.records.KeyHash;
@@ -80,7 +81,9 @@ final class LatestRecords {
         tombstones.retire();
     }
 
-    int size() {
+    LongStream recordOffsets() { return records.offsets(); }
+
+int size() {
         return records.size() + tombstones.size();
     }
 

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.table;
 
+import io.taffrail.gateway.stream.TablePart;
+import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.schema.KeyVersions;
@@ -22,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionTable {
 
-    private final LongPredicate hasRoom;
+    private static final long CATCH_UP_MS = 5_000;
+
+private final LongPredicate hasRoom;
     private final IndexSpace space;
     private final LatestRecords index;
     private final List<Snapshot> snapshots = new ArrayList<>();
@@ -237,7 +241,15 @@ final class PartitionTable {
             }
         }
 
-        void close() {
+        /** See {@link TablePart.Snapshot#replaced}. */
+long @Nullable [] replaced(long from, long to, long logEnd, Sleeper sleeper) {
+  var reached = reach(logEnd);
+  sleeper.await(reached, CATCH_UP_MS);
+  reached.complete(false);
+  synchronized (PartitionTable.this) { return position < logEnd ? null : replaced.recordOffsets().filter(offset -> offset >= from && offset < to).sorted().toArray(); }
+}
+
+void close() {
             synchronized (PartitionTable.this) {
                 snapshots.remove(this);
                 replaced.clear();

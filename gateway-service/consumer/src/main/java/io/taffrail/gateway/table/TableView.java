@@ -1,5 +1,7 @@
 package io.taffrail.gateway.table;
 
+import java.util.Objects;
+import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.Murmur2;
 import io.taffrail.gateway.schema.KeyVersions;
@@ -46,16 +48,19 @@ final class TableView {
     }
 
     private record Frozen(
-            Map<TopicPartition, TablePart> parts, List<PartitionTable.Snapshot> snapshots)
+            Map<TopicPartition, TablePart> parts, Map<TopicPartition, PartitionTable.Snapshot> snapshots)
             implements TablePart.Snapshot {
         @Override
         public boolean isIntact() {
-            return snapshots.stream().allMatch(PartitionTable.Snapshot::isIntact);
+            return snapshots.values().stream().allMatch(PartitionTable.Snapshot::isIntact);
         }
 
         @Override
+public long @Nullable [] replaced(TopicPartition partition, long from, long to, long logEnd, Sleeper sleeper) { return Objects.requireNonNull(snapshots.get(partition)).replaced(from, to, logEnd, sleeper); }
+
+@Override
         public void close() {
-            snapshots.forEach(PartitionTable.Snapshot::close);
+            snapshots.values().forEach(PartitionTable.Snapshot::close);
         }
     }
 
@@ -184,10 +189,10 @@ final class TableView {
         @Override
         public Snapshot snapshot() {
             var view = new TableView(partitionCount, keys, onUse);
-            List<PartitionTable.Snapshot> snapshots = new ArrayList<>();
+            Map<TopicPartition, PartitionTable.Snapshot> snapshots = new HashMap<>();
             for (Part part : parts) {
                 PartitionTable.Snapshot snapshot = part.table.snapshot();
-                snapshots.add(snapshot);
+                snapshots.put(part.partition, snapshot);
                 view.parts.add(
                         view
                         .new Part(

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.keys;
 
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import io.taffrail.protocol.records.KeyHash;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -203,7 +205,10 @@ public final class KeyIndex {
         }
     }
 
-    private void removeAt(int removed) {
+    /** The offsets of all keys, in any order. */
+public LongStream offsets() { return IntStream.iterate(0, at -> at < length(), at -> at + width).mapToLong(at -> slot(at + 2) - 1).filter(offset -> offset >= 0); }
+
+private void removeAt(int removed) {
         int gap = removed;
         size--;
         for (int at = after(gap); slot(at + 2) != 0; at = after(at)) {
