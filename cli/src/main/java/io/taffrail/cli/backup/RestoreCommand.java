@@ -108,7 +108,7 @@ public final class RestoreCommand implements Callable<Integer> {
                             run,
                             () -> {
                                 if (!isDryRun) {
-                                    restore.apply(plan);
+                                    restore.apply(plan, TextFile::warn);
                                 }
                                 return restore.describe(plan);
                             }));

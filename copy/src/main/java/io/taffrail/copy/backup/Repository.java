@@ -228,10 +228,12 @@ public final class Repository {
         }
     }
 
-    void put(String key, byte[] bytes, int length) {
+    void put(String key, byte[] bytes, int length) { put(key, bytes, length, Long.MAX_VALUE); }
+
+void put(String key, byte[] bytes, int length, long timeoutMsMax) {
         try {
             retry(
-                    "write " + key + " to",
+                    "write " + key + " to", Math.min(timeoutMsMax, run.limits().timeoutMs()),
                     () -> {
                         store.put(key, bytes, length);
                         return key;
@@ -301,9 +303,11 @@ public final class Repository {
                 });
     }
 
-    private <T> T retry(String verb, Run.Attempt<T> attempt) {
+    private <T> T retry(String verb, Run.Attempt<T> attempt) { return retry(verb, run.limits().timeoutMs(), attempt); }
+
+private <T> T retry(String verb, long timeoutMs, Run.Attempt<T> attempt) {
         try {
-            return run.retry(verb + " " + url(), run.limits().timeoutMs(), attempt);
+            return run.retry(verb + " " + url(), timeoutMs, attempt);
         } catch (StoreException e) {
             throw new CopyException("%s", String.valueOf(e.getMessage()));
         }

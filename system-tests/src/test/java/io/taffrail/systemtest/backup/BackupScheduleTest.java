@@ -335,7 +335,7 @@ class BackupScheduleTest {
                             id,
                             Secrets.WITHOUT_KEY,
                             new RestoreOptions("orders", null, Set.of(), 1, false, -1));
-            assertThatThrownBy(() -> restore.apply(plan)).hasMessageContaining("missing");
+            assertThatThrownBy(() -> restore.apply(plan, _ -> {})).hasMessageContaining("missing");
 
             succeed("backup create TARGET --topic orders,other --keep 1");
             assertThat(run("restore TARGET --topic orders -r 2").output())
