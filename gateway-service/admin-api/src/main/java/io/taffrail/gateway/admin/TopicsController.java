@@ -1,5 +1,6 @@
 package io.taffrail.gateway.admin;
 
+import io.taffrail.kernel.config.TopicConfigs;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.admin.Resources.Listing;
 import io.taffrail.gateway.admin.Resources.Topic;
@@ -139,7 +140,7 @@ public final class TopicsController {
                                                 before.partitions().size(),
                                                 "after",
                                                 count)
-                                        .withEffects(() -> List.of(growth(before, count))),
+                                        .withEffects(() -> growth(before, count)),
                         () -> {
                             if (isChanged) {
                                 cluster.execute(
@@ -168,14 +169,9 @@ public final class TopicsController {
         return ResponseEntity.noContent().build();
     }
 
-    private static Effect growth(TopicImage topic, int count) {
-        int now = topic.partitions().size();
-        return Effect.note(
-                now == count
-                        ? "The topic already has " + Effect.count(count, "partition") + "."
-                        : "The topic grows from %d to %d partitions. Existing records stay in their partitions. New records with an existing key may go to a different partition, so their order relative to older records with that key is not guaranteed."
-                                .formatted(now, count));
-    }
+    private List<Effect> growth(TopicImage topic, int count) {
+ List<String> policy = cluster.configs(topic.name()).topicList(topic.name(), TopicConfigs.CLEANUP_POLICY);
+ return Effect.ofGrowth(topic.partitions().size(), count, policy.contains("compact")); }
 
     private Plan deletion(TopicImage topic) {
         TopicUse.Readers readers = cluster.use().readers(cluster, topic.name());
