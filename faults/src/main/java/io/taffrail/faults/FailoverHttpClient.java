@@ -1,5 +1,10 @@
 package io.taffrail.faults;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
+import java.net.http.WebSocket;
+import org.jspecify.annotations.Nullable;
 import io.taffrail.faults.WriteOperation.Outcome;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -187,7 +192,28 @@ final class FailoverHttpClient implements AutoCloseable {
         }
     }
 
-    void switchGateway() {
+    /** Sends one frame on a new WebSocket, and returns the first response. */
+Response sendFrame(String frame) {
+ var reply = new FirstFrame();
+ var socket = http.newWebSocketBuilder().connectTimeout(RESPONSE_WITHIN).buildAsync(URI.create(gateways.get(gateway).replaceFirst("http", "ws") + "/ws"), reply);
+ Response response = socket.thenCompose(open -> open.sendText(frame, true)).thenCompose(_ -> reply.text)
+   .orTimeout(RESPONSE_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
+   .thenApply(text -> new Response(parse(text).has("results") ? 200 : parse(text).path("status").asInt(NO_RESPONSE), text, "", false))
+   .exceptionally(_ -> new Response(NO_RESPONSE, "", "", false)).join();
+ var _ = socket.thenAccept(WebSocket::abort);
+ if (response.outcome() == Outcome.UNKNOWN) { switchGateway(); }
+ return response;
+}
+
+private static final class FirstFrame implements WebSocket.Listener {
+ final CompletableFuture<String> text = new CompletableFuture<>();
+ private final StringBuilder parts = new StringBuilder();
+
+ @Override
+ public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean isLast) { parts.append(part); if (isLast) { text.complete(parts.toString()); } socket.request(1); return null; }
+}
+
+void switchGateway() {
         gateway = (gateway + 1) % gateways.size();
     }
 

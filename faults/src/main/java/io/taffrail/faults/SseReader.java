@@ -1,5 +1,8 @@
 package io.taffrail.faults;
 
+import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 import io.taffrail.faults.ClientHistory.Disconnect;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,14 +18,19 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Reads a topic as server-sent events. When the stream ends or is silent for too long, it resumes
- * at the next gateway with the last event's id, as a browser would.
+ * at the next gateway with the last event's id, as a browser would. A group member acknowledges its records at changing gateways instead.
  */
 final class SseReader {
 
     static final String NAME = "sse";
 
     private static final int SILENCE_MS = 3_000;
-    private static final long RETRY_NS = 100_000_000;
+    
+/** Above the interval of heartbeats, because each reconnection is a rebalance. */
+private static final int MEMBER_SILENCE_MS = 20_000;
+
+private static final int RECEIPTS_MAX = 100;
+private static final long RETRY_NS = 100_000_000;
 
     private final String name;
     private final RecordedTopic topic;
@@ -30,6 +38,7 @@ final class SseReader {
     private final Runnable process;
     private @Nullable String lastEventId;
     private boolean isEndAnnounced;
+private @Nullable FailoverHttpClient acknowledger;
 
     /**
      * @param process runs after each record, and may take time
@@ -41,7 +50,9 @@ final class SseReader {
         this.process = process;
     }
 
-    void run(int firstGateway, String from) {
+    void runAsMember(int firstGateway) { try (var http = topic.endpoints().http()) { acknowledger = http; run(firstGateway, "earliest&ack=manual&group=" + name); } }
+
+void run(int firstGateway, String from) {
         for (int turn = firstGateway; clients.proceedAfter(RETRY_NS); turn++) {
             try {
                 connect(
@@ -61,7 +72,7 @@ final class SseReader {
         long startNs = System.nanoTime();
         var connection = (HttpURLConnection) uri.toURL().openConnection();
         connection.setConnectTimeout(1_000);
-        connection.setReadTimeout(SILENCE_MS);
+        connection.setReadTimeout(acknowledger == null ? SILENCE_MS : MEMBER_SILENCE_MS);
         if (lastEventId != null) {
             connection.setRequestProperty("Last-Event-ID", lastEventId);
         }
@@ -90,7 +101,8 @@ final class SseReader {
     /** An event and its id count only once the terminating empty line has arrived. */
     private void read(BufferedReader lines) throws IOException {
         Map<String, String> event = new HashMap<>();
-        String line;
+        List<String> receipts = new ArrayList<>();
+String line;
         while (clients.isActive() && (line = lines.readLine()) != null) {
             String[] field = line.split(": ", 2);
             if (field.length == 2) {
@@ -99,13 +111,19 @@ final class SseReader {
                 if (event.containsKey("id")) {
                     lastEventId = event.get("id");
                 }
-                onEvent(
-                        event.getOrDefault("event", ""),
-                        FailoverHttpClient.parse(event.getOrDefault("data", "{}")));
-                event.clear();
-            }
-        }
-    }
+                JsonNode data = FailoverHttpClient.parse(event.getOrDefault("data", "{}"));
+onEvent(event.getOrDefault("event", ""), data); event.clear();
+if (data.has("receipt")) { receipts.add(data.get("receipt").asString()); }
+if (!receipts.isEmpty() && (receipts.size() >= RECEIPTS_MAX || !lines.ready())) { acknowledge(receipts); receipts.clear(); } } } }
+
+/** After 409, the group delivers the records again. */
+private void acknowledge(List<String> receipts) {
+ FailoverHttpClient http = Objects.requireNonNull(acknowledger);
+ String body = FailoverHttpClient.json(Map.of("receipts", receipts));
+ http.switchGateway();
+ int status = 0;
+ while (status != 204 && status != 409 && clients.isActive()) { status = http.send("POST", "/topics/" + topic.name() + "/ack", body, "Content-Type", "application/json").status(); }
+}
 
     private void onEvent(String type, JsonNode data) {
         if (type.equals("record")) {

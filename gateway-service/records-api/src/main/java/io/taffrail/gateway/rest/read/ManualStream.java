@@ -132,11 +132,8 @@ final class ManualStream implements StreamConnection.Body {
         stop();
     }
 
-    /** A client that still acknowledges is working through its buffers. */
-    @Override
-    public void stalled() throws IOException {
-        if (window.silentMs() >= SILENCE_MS_MAX) {
-            throw new IOException("the client neither reads nor acknowledges");
-        }
+    /** Unlike other streams, it has no committed records in its buffers. */
+@Override
+public void stalled() throws IOException { throw new IOException("the client has stopped reading");
     }
 }
