@@ -25,6 +25,7 @@ export interface ImportedTopic {
   is_new: boolean;
   /** Retention or compaction keeps less than before. */
   may_delete_records: boolean;
+  warning?: string;
   changes: Difference[];
 }
 

@@ -78,6 +78,7 @@ function ChangedTopic({ topic }: { topic: ImportedTopic }) {
       <p>
         <b>{topic.topic_name}</b> {topic.is_new && <Tag tone="accent">new</Tag>}{" "}
         {topic.may_delete_records && <Tag tone="warn">deletes older records</Tag>}
+        {topic.warning !== undefined && <Tag tone="warn">deleted keys can reappear</Tag>}
       </p>
       <ul>
         {topic.changes.map((difference) => (

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.admin;
 
+import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.clusterclient.AccessAdmin;
 import io.taffrail.gateway.clusterclient.Accounts;
@@ -384,4 +385,6 @@ public final class Cluster {
             throw new ProblemException(problem(rejection));
         }
     }
+
+boolean isCompacted(String topic) { return configs(topic).topicList(topic, TopicConfigs.CLEANUP_POLICY).contains("compact"); }
 }

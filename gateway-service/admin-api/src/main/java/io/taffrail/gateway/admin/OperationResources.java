@@ -1,5 +1,6 @@
 package io.taffrail.gateway.admin;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.admin.Resources.Link;
 import io.taffrail.gateway.admin.Resources.Metadata;
@@ -101,7 +102,7 @@ final class OperationResources {
             @JsonProperty("topic_name") String topicName,
             @JsonProperty("is_new") boolean isNew,
             @JsonProperty("may_delete_records") boolean mayDeleteRecords,
-            List<Difference> changes) {}
+            List<Difference> changes, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String warning) {}
 
     /**
      * The progress of a broker's drain.

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.admin;
 
+import io.taffrail.plan.Effect;
+import org.jspecify.annotations.Nullable;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.ExampleObject;
@@ -195,12 +197,16 @@ public final class TopicDefinitionsController {
                                         change.wanted().name(),
                                         change.isNew(),
                                         change.mayDeleteRecords(),
-                                        change.differences()))
+                                        change.differences(), warning(change)))
                         .toList(),
                 planId);
     }
 
-    /** Includes the effective values of the settings, which a topic may inherit. */
+    private @Nullable String warning(TopicChange change) {
+ boolean isGrown = !change.isNew() && change.differences().getFirst().name().equals(ImportPlan.PARTITIONS);
+ return isGrown && cluster.isCompacted(change.wanted().name()) ? Effect.SPLIT_KEYS.text() : null; }
+
+/** Includes the effective values of the settings, which a topic may inherit. */
     private Plan targets(ImportPlan plan, MetadataImage image) {
         Map<ConfigResource, List<ConfigChange>> settings = new LinkedHashMap<>();
         for (TopicChange change : plan.changes()) {

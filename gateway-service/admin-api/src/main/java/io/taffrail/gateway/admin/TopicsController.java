@@ -140,7 +140,7 @@ public final class TopicsController {
                                                 before.partitions().size(),
                                                 "after",
                                                 count)
-                                        .withEffects(() -> growth(before, count)),
+                                        .withEffects(() -> Effect.ofGrowth(before.partitions().size(), count, cluster.isCompacted(name))),
                         () -> {
                             if (isChanged) {
                                 cluster.execute(
@@ -169,9 +169,7 @@ public final class TopicsController {
         return ResponseEntity.noContent().build();
     }
 
-    private List<Effect> growth(TopicImage topic, int count) {
- List<String> policy = cluster.configs(topic.name()).topicList(topic.name(), TopicConfigs.CLEANUP_POLICY);
- return Effect.ofGrowth(topic.partitions().size(), count, policy.contains("compact")); }
+    
 
     private Plan deletion(TopicImage topic) {
         TopicUse.Readers readers = cluster.use().readers(cluster, topic.name());
