@@ -57,8 +57,8 @@ final class FollowerAppends {
         boolean mayDrop(long fromOffset, long highWatermark, boolean mayBeCompacted)
                 throws IOException;
 
-        /** The same decision for records that are damaged locally but exist on the leader. */
-        default boolean mayDropDamaged() {
+        /** Asks to leave the ISR and ELR, and returns whether that has happened. Only then may damaged records that the leader has be dropped. */
+        default boolean giveUpEligibility() {
             return true;
         }
     }
@@ -255,7 +255,7 @@ final class FollowerAppends {
                 offset,
                 leaderEpochEnd.endOffset() >= highWatermark
                         && (log.config().isCompacted() || view.compacted().cleanOffset() > 0));
-        if (log.isDamagedBefore(offset) && !committed.mayDropDamaged()) {
+        if (log.isDamagedBefore(offset) && !committed.giveUpEligibility()) {
             throw new MustKeepRecords();
         }
         LOG.atLevel(offset < view.endOffset() ? Level.INFO : Level.DEBUG)
@@ -283,7 +283,7 @@ final class FollowerAppends {
         }
         if (log.view().endOffset() < Math.min(offset, highWatermark)) {
             // The truncation found damage, so this replica must not remain eligible for election.
-            var unused = committed.mayDropDamaged();
+            committed.giveUpEligibility();
         }
         highWatermark = Math.min(highWatermark, log.view().endOffset());
     }

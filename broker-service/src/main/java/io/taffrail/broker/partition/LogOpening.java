@@ -134,7 +134,7 @@ final class LogOpening {
         return Math.clamp(known, log.logStartOffset(), log.endOffset());
     }
 
-    Rejection rejection(IOException e) {
+    void logFailure(IOException e) {
         String why = String.valueOf(e.getMessage());
         boolean shouldLog =
                 !(e instanceof LogDeletionPendingException || e instanceof LogInDoubtException)
@@ -142,13 +142,12 @@ final class LogOpening {
         if (shouldLog) {
             // Log each reason once, because producers retry many times per second.
             lastLoggedReason = why;
-            LOG.error("cannot open the log of {}", id, e);
-        }
-        return new Rejection(
-                e instanceof LogInDoubtException
+            LOG.error("cannot open the log of {}", id, e); } }
+
+Rejection rejection(IOException e) { logFailure(e); return new Rejection(e instanceof LogInDoubtException
                         ? ErrorCode.NOT_LEADER_OR_FOLLOWER
                         : ErrorCode.KAFKA_STORAGE_ERROR,
-                "the log of " + id + " cannot be opened: " + why);
+                "the log of " + id + " cannot be opened: " + e.getMessage());
     }
 
     /** Prevents the log from being opened again, because the partition is closed or removed. */

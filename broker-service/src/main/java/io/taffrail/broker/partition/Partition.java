@@ -313,7 +313,7 @@ public final class Partition {
             known.reconcile(opened);
             return true;
         } catch (IOException e) {
-            opening.rejection(e);
+            opening.logFailure(e);
             int leaderEpoch = assigned.leaderEpoch();
             loop.schedule(
                     RECONCILE_RETRY_MS,
@@ -602,8 +602,8 @@ public final class Partition {
                 return;
             }
             openLog();
-        } catch (IOException e) { // Called only to log the failure.
-            opening.rejection(e);
+        } catch (IOException e) { 
+            opening.logFailure(e);
             return;
         }
         retainLocally(producerExpirationMs);

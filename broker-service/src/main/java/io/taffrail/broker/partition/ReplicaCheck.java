@@ -287,7 +287,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
 
     /** A replica must leave the ISR and ELR before it is truncated. */
     @Override
-    public boolean mayDropDamaged() {
+    public boolean giveUpEligibility() {
         PartitionImage now = partition.assigned();
         boolean mustLeave = now.isEligible(ports.localId()) && ports.store().reportsReplicas();
         if (mustLeave && !isSending) {

@@ -1,5 +1,6 @@
 package io.taffrail.broker.partition;
 
+import java.util.OptionalInt;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -55,10 +56,12 @@ final class TransactionStarts {
         private final List<PendingAppend> appends = new ArrayList<>();
         private Loop.Timer timeout = () -> {};
         private long pauseMs = PAUSE_MS_MIN;
-        private boolean isEndedMeanwhile;
+        
+/** Whether any marker has arrived since the last request to the coordinator. */
+private boolean isConfirmationStale;
 
-        /** How many appends waited at the first marker of transaction version 1, or 0. */
-        private int beforeMarker;
+        /** How many appends waited at the first marker of transaction version 1, if there was one. */
+private OptionalInt beforeMarker = OptionalInt.empty();
 
         Start(ProducerTransaction transaction) {
             this.transaction = transaction;
@@ -68,7 +71,7 @@ final class TransactionStarts {
          * Without a new epoch, the next transaction would confirm the batches of an aborted one.
          */
         boolean canBeConfirmed() {
-            return beforeMarker == 0;
+            return beforeMarker.isEmpty();
         }
     }
 
@@ -118,9 +121,9 @@ final class TransactionStarts {
         var oldest = new Producer(producerId, Short.MIN_VALUE);
         var newest = new Producer(producerId, Short.MAX_VALUE);
         for (Start ended : byProducer.subMap(oldest, true, newest, true).values()) {
-            ended.isEndedMeanwhile = true;
+            ended.isConfirmationStale = true;
             if (origin == AppendOrigin.MARKER && ended.canBeConfirmed()) {
-                ended.beforeMarker = ended.appends.size();
+                ended.beforeMarker = OptionalInt.of(ended.appends.size());
             }
         }
     }
@@ -142,7 +145,7 @@ final class TransactionStarts {
     }
 
     private void verify(Start start) {
-        start.isEndedMeanwhile = false;
+        start.isConfirmationStale = false;
         start.transaction
                 .confirm()
                 .thenAccept(rejection -> loop.execute(() -> onResponse(start, rejection)));
@@ -156,7 +159,7 @@ final class TransactionStarts {
             reject(start, rejection.get());
         } else if (!start.canBeConfirmed()) {
             reject(start, ENDED);
-        } else if (rejection.isPresent() || start.isEndedMeanwhile) {
+        } else if (rejection.isPresent() || start.isConfirmationStale) {
             loop.schedule(start.pauseMs, () -> retryVerify(start));
             start.pauseMs = Math.min(2 * start.pauseMs, PAUSE_MS_MAX);
         } else {
@@ -200,7 +203,7 @@ final class TransactionStarts {
     /** The batches after a marker may belong to the next transaction, so they can be retried. */
     private void reject(Start start, Rejection rejection) {
         List<PendingAppend> appends = remove(start);
-        int affected = start.canBeConfirmed() ? appends.size() : start.beforeMarker;
+        int affected = start.beforeMarker.orElse(appends.size());
         onRejected.accept(appends.subList(0, affected), start.transaction.toClient(rejection));
         if (affected < appends.size()) {
             onRejected.accept(

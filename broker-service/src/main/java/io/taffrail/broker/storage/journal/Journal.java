@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The journal cycles through a few files. A file is reused once the segments whose tails it
  * holds have been synced, which a separate thread does ahead of time; see {@link UnsyncedSegments}.
  * Before a log drops data that may be in the journal, {@link #forget} ensures that it is not
- * replayed.
+ * replayed. The bytes stay in the files until they are overwritten, or {@link #erase} removes them.
  *
  * <p>Thread-safe.
  */
@@ -92,10 +92,10 @@ public final class Journal {
     private long nextSequence = 1;
 
     /** Frames before this one may hold records of deleted logs. */
-    private long eraseBeforeSequence;
+    private long requestedErasureEnd;
 
     // Owned by the thread that calls erase(): the first frame that its current pass keeps, or 0.
-    private long erasingBeforeSequence;
+    private long runningErasureEnd;
     private boolean areErasedFramesObsolete;
 
     private volatile @Nullable IOException failure;
@@ -196,7 +196,7 @@ public final class Journal {
         syncInTurns(unsynced.takeOf(log));
         while (true) {
             try {
-                discard(log);
+                forgetUnderLock(log);
                 return;
             } catch (DiskFullException e) {
                 if (e.isOutOfDescriptors() || !disk.releaseReserve()) {
@@ -211,7 +211,7 @@ public final class Journal {
      * files.
      */
     public synchronized void requestErasure() {
-        eraseBeforeSequence = regions.isEmpty() ? 0 : nextSequence;
+        requestedErasureEnd = regions.isEmpty() ? 0 : nextSequence;
     }
 
     /**
@@ -222,15 +222,15 @@ public final class Journal {
      */
     public boolean erase() throws IOException {
         try {
-            if (erasingBeforeSequence == 0) {
-                erasingBeforeSequence = leaveErasedRegion();
+            if (runningErasureEnd == 0) {
+                runningErasureEnd = leaveErasedRegion();
                 areErasedFramesObsolete = false;
             }
-            if (erasingBeforeSequence > 0 && !eraseBefore(erasingBeforeSequence)) {
-                onErasedBefore(erasingBeforeSequence);
-                erasingBeforeSequence = 0;
+            if (runningErasureEnd > 0 && !eraseBefore(runningErasureEnd)) {
+                onErasedBefore(runningErasureEnd);
+                runningErasureEnd = 0;
             }
-            return erasingBeforeSequence > 0;
+            return runningErasureEnd > 0;
         } catch (DiskFullException e) {
             // The next call retries.
             return false;
@@ -241,11 +241,11 @@ public final class Journal {
 
     private synchronized long leaveErasedRegion() throws IOException {
         throwIfFailed();
-        if (!regions.isEmpty() && regions.get(current).firstSequence() < eraseBeforeSequence) {
+        if (!regions.isEmpty() && regions.get(current).firstSequence() < requestedErasureEnd) {
             rotate();
         }
         // The previous file may also have later frames, which are erased with it.
-        return eraseBeforeSequence == 0 || regions.isEmpty()
+        return requestedErasureEnd == 0 || regions.isEmpty()
                 ? 0
                 : regions.get(current).firstSequence();
     }
@@ -271,7 +271,7 @@ public final class Journal {
     }
 
     private synchronized void onErasedBefore(long sequence) {
-        eraseBeforeSequence = eraseBeforeSequence <= sequence ? 0 : eraseBeforeSequence;
+        requestedErasureEnd = requestedErasureEnd <= sequence ? 0 : requestedErasureEnd;
     }
 
     private synchronized void writeEmptyFrame() throws IOException {
@@ -280,7 +280,7 @@ public final class Journal {
         }
     }
 
-    private synchronized void discard(String log) throws IOException {
+    private synchronized void forgetUnderLock(String log) throws IOException {
         if (regions.stream().noneMatch(each -> each.mentions(log))) {
             logs.remove(log);
             return;
@@ -289,8 +289,8 @@ public final class Journal {
         try {
             sync(unsynced.takeOf(log));
             // Twice, so that one damaged frame cannot hide it from recovery.
-            writeDiscard(log);
-            writeDiscard(log);
+            writeForget(log);
+            writeForget(log);
         } catch (IOException e) {
             throw failed(e);
         }
@@ -298,21 +298,21 @@ public final class Journal {
         logs.remove(log);
     }
 
-    private void writeDiscard(String log) throws IOException {
+    private void writeForget(String log) throws IOException {
         try {
-            writeForget(log);
+            writeForgetFrame(log);
         } catch (DiskFullException e) {
             if (regions.get(current).endPosition() == 0) {
                 throw e;
             }
-            // The next file's first block is already allocated, and the discard lets the log free
+            // The next file's first block is already allocated, and the entry lets the log free
             // space.
             rotate();
-            writeForget(log);
+            writeForgetFrame(log);
         }
     }
 
-    private void writeForget(String log) throws IOException {
+    private void writeForgetFrame(String log) throws IOException {
         JournalFrame next = begin(JournalFrame.ALIGNMENT);
         next.forget(log);
         write(next, List.of(log));
@@ -340,7 +340,7 @@ public final class Journal {
     }
 
     /**
-     * Preallocates each file's first block, so that a discard entry can be written even on a full
+     * Preallocates each file's first block, so that the entry that forgets a log can be written even on a full
      * disk.
      */
     private void open() throws IOException {

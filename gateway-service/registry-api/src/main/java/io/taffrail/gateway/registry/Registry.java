@@ -142,7 +142,7 @@ public final class Registry implements AutoCloseable {
      * Returns everything that was registered before the call, through any gateway. If the log is
      * unavailable, returns the state that was last read.
      *
-     * @throws Refusal if the log has never been read
+     * @throws RegistryException if the log has never been read
      */
     public RegistryImage current() {
         var reached = new CompletableFuture<RegistryImage>();
@@ -208,7 +208,7 @@ public final class Registry implements AutoCloseable {
     /**
      * Applies a change, and waits until it is replicated.
      *
-     * @throws Refusal if it is rejected, or its outcome is unknown
+     * @throws RegistryException if it is rejected, or its outcome is unknown
      */
     public <T> T change(RegistryChange<T> change) {
         var response = new CompletableFuture<ChangeOutcome<T>>();

@@ -44,7 +44,8 @@ final class ProtoMessages {
 
     /** The type of an object that specifies none: the first type that has all its fields. */
     Descriptor byFields(Collection<String> names) {
-        for (Descriptor type : roots.size() == 1 ? List.<Descriptor>of() : roots) {
+        if (roots.size() == 1) { return roots.getFirst(); }
+for (Descriptor type : roots) {
             if (names.stream().allMatch(name -> ProtoReader.field(type, name) != null)) {
                 return type;
             }

@@ -55,7 +55,7 @@ public final class Parsing {
 
     /**
      * @param context the context in which subject names are resolved
-     * @throws Refusal if the schema or a reference is invalid
+     * @throws RegistryException if the schema or a reference is invalid
      */
     public ParsedSchema parse(RegistryImage image, String context, SchemaContent content) {
         try {

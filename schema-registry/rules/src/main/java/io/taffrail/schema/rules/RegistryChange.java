@@ -9,7 +9,7 @@ import java.util.List;
 public interface RegistryChange<T> {
 
     /**
-     * @throws Refusal if the change is rejected
+     * @throws RegistryException if the change is rejected
      */
     Decision<T> decide(RegistryImage image, long nowMs);
 

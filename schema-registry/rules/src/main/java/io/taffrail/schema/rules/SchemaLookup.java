@@ -93,7 +93,7 @@ public final class SchemaLookup {
     /**
      * The version of the subject that has this text.
      *
-     * @throws Refusal if there is none
+     * @throws RegistryException if there is none
      */
     public RegisteredSchema find(
             RegistryImage image,

@@ -76,7 +76,7 @@ public record SchemaRequest(
     }
 
     /**
-     * @throws Refusal if there is no text
+     * @throws RegistryException if there is no text
      */
     SchemaContent content() {
         if (text == null || text.isBlank()) {

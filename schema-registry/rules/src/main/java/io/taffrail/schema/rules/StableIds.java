@@ -28,7 +28,7 @@ public final class StableIds {
     /**
      * Decides a change.
      *
-     * @throws Refusal if it would alter a registered id, or remove a referenced version
+     * @throws RegistryException if it would alter a registered id, or remove a referenced version
      */
     public static <T> Decision<T> decide(
             RegistryChange<T> change, RegistryImage image, long nowMs) {
