@@ -36,7 +36,10 @@ public final class PositionHistory {
 
     private record Key(String group, TopicPartition partition) {}
 
-    private record Replaced(Key key, Stay stay) {}
+    /** Reused, because entries live just long enough to be copied by every collection. */
+private static final class Replaced { String group = ""; String topic = ""; int partition; long offset; long sinceMs; long untilMs; long membersSinceMs;
+
+ Stay stay() { return new Stay(offset, sinceMs, untilMs, membersSinceMs); } }
 
     private final Groups groups;
     private final OffsetExpiry expiry;
@@ -57,21 +60,13 @@ public final class PositionHistory {
         CommittedOffset last =
                 group.offsets().get(entry.partition().topic(), entry.partition().partition());
         if (last != null && next.commitTimestampMs() - last.commitTimestampMs() >= STAY_MS_MIN) {
-            newestLast.addLast(
-                    new Replaced(
-                            new Key(group.id(), entry.partition()),
-                            stay(group, last, next.commitTimestampMs())));
-            if (newestLast.size() > STAYS_MAX) {
-                newestLast.removeFirst();
-            }
+            Replaced slot = newestLast.size() < STAYS_MAX ? new Replaced() : newestLast.removeFirst();
+slot.group = group.id(); slot.topic = entry.partition().topic(); slot.partition = entry.partition().partition(); slot.offset = last.offset(); slot.sinceMs = last.commitTimestampMs(); slot.untilMs = next.commitTimestampMs(); slot.membersSinceMs = membersSinceMs(group.membership());
+newestLast.addLast(slot);
         }
     }
 
-    private static Stay stay(Group group, CommittedOffset offset, long untilMs) {
-        return new Stay(
-                offset.offset(),
-                offset.commitTimestampMs(),
-                untilMs,
+    private static Stay current(Group group, CommittedOffset offset) { return new Stay(offset.offset(), offset.commitTimestampMs(), GroupPosition.NEVER,
                 membersSinceMs(group.membership()));
     }
 
@@ -108,8 +103,8 @@ public final class PositionHistory {
             Set<String> topics, Set<TopicPartition> partitions, MetadataImage image, long nowMs) {
         Map<Key, List<Stay>> earlier = new HashMap<>();
         for (Replaced each : newestLast) {
-            if (nowMs - each.stay.untilMs() < KEPT_MS && partitions.contains(each.key.partition)) {
-                earlier.computeIfAbsent(each.key, _ -> new ArrayList<>()).add(each.stay);
+            var partition = new TopicPartition(each.topic, each.partition);
+if (nowMs - each.untilMs < KEPT_MS && partitions.contains(partition)) { earlier.computeIfAbsent(new Key(each.group, partition), _ -> new ArrayList<>()).add(each.stay());
             }
         }
 
@@ -126,7 +121,7 @@ public final class PositionHistory {
                             new ArrayList<>(
                                     earlier.getOrDefault(
                                             new Key(group.id(), partition), List.of()));
-                    stays.add(stay(group, offset, GroupPosition.NEVER));
+                    stays.add(current(group, offset));
                     found.add(
                             new GroupPosition(
                                     group.id(), partition, stays, expiry.expiresMs(group, offset)));
