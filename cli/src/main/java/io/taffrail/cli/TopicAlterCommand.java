@@ -132,9 +132,18 @@ final class TopicAlterCommand implements Callable<Integer> {
         return 0;
     }
 
-    private List<Effect> effects(TopicEffects topic, Config settings, List<Change> changes) { List<Effect> effects = new ArrayList<>();
-if (partitions != null) { String policy = configs.getOrDefault("cleanup.policy", value(topic, settings, "cleanup.policy"));
- effects.addAll(Effect.ofGrowth(topic.topic().partitions().size(), partitions, policy.contains("compact"))); }
+    private List<Effect> effects(TopicEffects topic, Config settings, List<Change> changes) {
+        List<Effect> effects = new ArrayList<>();
+        if (partitions != null) {
+            String policy =
+                    configs.getOrDefault(
+                            "cleanup.policy", value(topic, settings, "cleanup.policy"));
+            effects.addAll(
+                    Effect.ofGrowth(
+                            topic.topic().partitions().size(),
+                            partitions,
+                            policy.contains("compact")));
+        }
         for (Change change : changes) {
             if (settings.get(change.setting()) instanceof ConfigEntry setting) {
                 effects.addAll(

@@ -51,8 +51,13 @@ final class TopicImportCommand implements Callable<Integer> {
             Output.table(List.of("TOPIC", "SETTING", "BEFORE", "AFTER"), rows);
         }
         for (JsonNode topic : done.path("data")) {
-            if (topic.has("warning")) { System.out.println(topic.path("topic_name").asString("") + ": " + topic.path("warning").asString("")); }
-if (topic.path("may_delete_records").asBoolean(false)) {
+            if (topic.has("warning")) {
+                System.out.println(
+                        topic.path("topic_name").asString("")
+                                + ": "
+                                + topic.path("warning").asString(""));
+            }
+            if (topic.path("may_delete_records").asBoolean(false)) {
                 System.out.println(
                         "the retention of %s is reduced: older records %s deleted"
                                 .formatted(
@@ -106,7 +111,10 @@ if (topic.path("may_delete_records").asBoolean(false)) {
             line.put("topic", topic.path("topic_name"));
             line.put("created", topic.path("is_new"));
             line.put("changes", topic.path("changes"));
-            line.put("may_delete_records", topic.path("may_delete_records")); if (topic.has("warning")) { line.put("warning", topic.path("warning")); }
+            line.put("may_delete_records", topic.path("may_delete_records"));
+            if (topic.has("warning")) {
+                line.put("warning", topic.path("warning"));
+            }
             line.put("dry_run", planned.isDryRun());
             lines.add(planned.json(line));
         }

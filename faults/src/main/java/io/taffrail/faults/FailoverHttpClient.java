@@ -1,10 +1,5 @@
 package io.taffrail.faults;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import java.net.http.WebSocket;
-import org.jspecify.annotations.Nullable;
 import io.taffrail.faults.WriteOperation.Outcome;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -12,13 +7,18 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -193,27 +193,53 @@ final class FailoverHttpClient implements AutoCloseable {
     }
 
     /** Sends one frame on a new WebSocket, and returns the first response. */
-Response sendFrame(String frame) {
- var reply = new FirstFrame();
- var socket = http.newWebSocketBuilder().connectTimeout(RESPONSE_WITHIN).buildAsync(URI.create(gateways.get(gateway).replaceFirst("http", "ws") + "/ws"), reply);
- Response response = socket.thenCompose(open -> open.sendText(frame, true)).thenCompose(_ -> reply.text)
-   .orTimeout(RESPONSE_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
-   .thenApply(text -> new Response(parse(text).has("results") ? 200 : parse(text).path("status").asInt(NO_RESPONSE), text, "", false))
-   .exceptionally(_ -> new Response(NO_RESPONSE, "", "", false)).join();
- var _ = socket.thenAccept(WebSocket::abort);
- if (response.outcome() == Outcome.UNKNOWN) { switchGateway(); }
- return response;
-}
+    Response sendFrame(String frame) {
+        var reply = new FirstFrame();
+        var socket =
+                http.newWebSocketBuilder()
+                        .connectTimeout(RESPONSE_WITHIN)
+                        .buildAsync(
+                                URI.create(
+                                        gateways.get(gateway).replaceFirst("http", "ws") + "/ws"),
+                                reply);
+        Response response =
+                socket.thenCompose(open -> open.sendText(frame, true))
+                        .thenCompose(_ -> reply.text)
+                        .orTimeout(RESPONSE_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
+                        .thenApply(text ->
+                                new Response(
+                                        parse(text).has("results")
+                                                ? 200
+                                                : parse(text).path("status").asInt(NO_RESPONSE),
+                                        text,
+                                        "",
+                                        false))
+                        .exceptionally(_ -> new Response(NO_RESPONSE, "", "", false))
+                        .join();
+        var _ = socket.thenAccept(WebSocket::abort);
+        if (response.outcome() == Outcome.UNKNOWN) {
+            switchGateway();
+        }
+        return response;
+    }
 
-private static final class FirstFrame implements WebSocket.Listener {
- final CompletableFuture<String> text = new CompletableFuture<>();
- private final StringBuilder parts = new StringBuilder();
+    private static final class FirstFrame implements WebSocket.Listener {
+        final CompletableFuture<String> text = new CompletableFuture<>();
+        private final StringBuilder parts = new StringBuilder();
 
- @Override
- public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean isLast) { parts.append(part); if (isLast) { text.complete(parts.toString()); } socket.request(1); return null; }
-}
+        @Override
+        public @Nullable CompletionStage<?> onText(
+                WebSocket socket, CharSequence part, boolean isLast) {
+            parts.append(part);
+            if (isLast) {
+                text.complete(parts.toString());
+            }
+            socket.request(1);
+            return null;
+        }
+    }
 
-void switchGateway() {
+    void switchGateway() {
         gateway = (gateway + 1) % gateways.size();
     }
 

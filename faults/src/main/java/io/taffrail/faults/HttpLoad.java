@@ -55,7 +55,8 @@ final class HttpLoad {
         start(
                 ONCE,
                 appends,
-                (http, client, round) -> postOnce(http, client, round, path, "Idempotency-Key")); start("frame", appends, this::sendFrameOnce);
+                (http, client, round) -> postOnce(http, client, round, path, "Idempotency-Key"));
+        start("frame", appends, this::sendFrameOnce);
     }
 
     void startDeliveries() {
@@ -113,22 +114,40 @@ final class HttpLoad {
     }
 
     /** Every fifth request repeats an earlier one, whose key may since have moved. */
-private static long numberOf(long round) { return round % 5 == 4 ? round / 10 * 5 : round; }
+    private static long numberOf(long round) {
+        return round % 5 == 4 ? round / 10 * 5 : round;
+    }
 
-/** An unanswered frame is repeated at the next gateway, and then as a POST. */
-private Outcome sendFrameOnce(FailoverHttpClient http, String client, long round) {
- long number = numberOf(round);
- String value = client + ":" + number;
- String records = "[{\"partition\":%d,\"value\":\"%s\"}]".formatted(number % RecordedLoad.PARTITIONS, value);
- String frame = "{\"type\":\"produce\",\"topic\":\"%s\",\"idempotency_key\":\"%s\",\"records\":%s}".formatted(topic, value, records);
- appends.begin(client, number);
- long startNs = System.nanoTime();
- Response response = http.sendFrame(frame);
- if (response.outcome() == Outcome.UNKNOWN) { response = http.sendFrame(frame); }
- if (response.outcome() == Outcome.UNKNOWN) { response = http.sendUntilKnown("POST", "/topics/%s/records?mode=record".formatted(topic), records, "Content-Type", "application/json", "Idempotency-Key", value); }
- appends.add(response.operation(client, number, 0, startNs, false));
- return response.outcome();
-}
+    /** An unanswered frame is repeated at the next gateway, and then as a POST. */
+    private Outcome sendFrameOnce(FailoverHttpClient http, String client, long round) {
+        long number = numberOf(round);
+        String value = client + ":" + number;
+        String records =
+                "[{\"partition\":%d,\"value\":\"%s\"}]"
+                        .formatted(number % RecordedLoad.PARTITIONS, value);
+        String frame =
+                "{\"type\":\"produce\",\"topic\":\"%s\",\"idempotency_key\":\"%s\",\"records\":%s}"
+                        .formatted(topic, value, records);
+        appends.begin(client, number);
+        long startNs = System.nanoTime();
+        Response response = http.sendFrame(frame);
+        if (response.outcome() == Outcome.UNKNOWN) {
+            response = http.sendFrame(frame);
+        }
+        if (response.outcome() == Outcome.UNKNOWN) {
+            response =
+                    http.sendUntilKnown(
+                            "POST",
+                            "/topics/%s/records?mode=record".formatted(topic),
+                            records,
+                            "Content-Type",
+                            "application/json",
+                            "Idempotency-Key",
+                            value);
+        }
+        appends.add(response.operation(client, number, 0, startNs, false));
+        return response.outcome();
+    }
 
     private Outcome postOnce(
             FailoverHttpClient http,

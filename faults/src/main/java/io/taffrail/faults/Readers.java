@@ -100,9 +100,9 @@ final class Readers implements AutoCloseable {
                 shared, Map.of("group", shared, "ack", "manual", "from", "earliest"), () -> {}, 0);
 
         String events = expectGroup(topic.name() + "-sse", DeliveryGuarantee.AT_LEAST_ONCE, false);
-clients.start(events, () -> new SseReader(events, topic, clients, () -> {}).runAsMember(1));
+        clients.start(events, () -> new SseReader(events, topic, clients, () -> {}).runAsMember(1));
 
-String sole = expectGroup(topic.name() + "-sole", DeliveryGuarantee.AT_LEAST_ONCE, false);
+        String sole = expectGroup(topic.name() + "-sole", DeliveryGuarantee.AT_LEAST_ONCE, false);
         var member =
                 new SocketReader(sole, topic, Map.of("group", sole, "ack", "manual"), () -> {});
         soleMember.start(sole, () -> member.run(soleMember, 1));

@@ -1,8 +1,5 @@
 package io.taffrail.faults;
 
-import java.util.Objects;
-import java.util.ArrayList;
-import java.util.List;
 import io.taffrail.faults.ClientHistory.Disconnect;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -11,26 +8,30 @@ import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Reads a topic as server-sent events. When the stream ends or is silent for too long, it resumes
- * at the next gateway with the last event's id, as a browser would. A group member acknowledges its records at changing gateways instead.
+ * at the next gateway with the last event's id, as a browser would. A group member acknowledges its
+ * records at changing gateways instead.
  */
 final class SseReader {
 
     static final String NAME = "sse";
 
     private static final int SILENCE_MS = 3_000;
-    
-/** Above the interval of heartbeats, because each reconnection is a rebalance. */
-private static final int MEMBER_SILENCE_MS = 20_000;
 
-private static final int RECEIPTS_MAX = 100;
-private static final long RETRY_NS = 100_000_000;
+    /** Above the interval of heartbeats, because each reconnection is a rebalance. */
+    private static final int MEMBER_SILENCE_MS = 20_000;
+
+    private static final int RECEIPTS_MAX = 100;
+    private static final long RETRY_NS = 100_000_000;
 
     private final String name;
     private final RecordedTopic topic;
@@ -38,7 +39,7 @@ private static final long RETRY_NS = 100_000_000;
     private final Runnable process;
     private @Nullable String lastEventId;
     private boolean isEndAnnounced;
-private @Nullable FailoverHttpClient acknowledger;
+    private @Nullable FailoverHttpClient acknowledger;
 
     /**
      * @param process runs after each record, and may take time
@@ -50,9 +51,14 @@ private @Nullable FailoverHttpClient acknowledger;
         this.process = process;
     }
 
-    void runAsMember(int firstGateway) { try (var http = topic.endpoints().http()) { acknowledger = http; run(firstGateway, "earliest&ack=manual&group=" + name); } }
+    void runAsMember(int firstGateway) {
+        try (var http = topic.endpoints().http()) {
+            acknowledger = http;
+            run(firstGateway, "earliest&ack=manual&group=" + name);
+        }
+    }
 
-void run(int firstGateway, String from) {
+    void run(int firstGateway, String from) {
         for (int turn = firstGateway; clients.proceedAfter(RETRY_NS); turn++) {
             try {
                 connect(
@@ -102,7 +108,7 @@ void run(int firstGateway, String from) {
     private void read(BufferedReader lines) throws IOException {
         Map<String, String> event = new HashMap<>();
         List<String> receipts = new ArrayList<>();
-String line;
+        String line;
         while (clients.isActive() && (line = lines.readLine()) != null) {
             String[] field = line.split(": ", 2);
             if (field.length == 2) {
@@ -112,18 +118,36 @@ String line;
                     lastEventId = event.get("id");
                 }
                 JsonNode data = FailoverHttpClient.parse(event.getOrDefault("data", "{}"));
-onEvent(event.getOrDefault("event", ""), data); event.clear();
-if (data.has("receipt")) { receipts.add(data.get("receipt").asString()); }
-if (!receipts.isEmpty() && (receipts.size() >= RECEIPTS_MAX || !lines.ready())) { acknowledge(receipts); receipts.clear(); } } } }
+                onEvent(event.getOrDefault("event", ""), data);
+                event.clear();
+                if (data.has("receipt")) {
+                    receipts.add(data.get("receipt").asString());
+                }
+                if (!receipts.isEmpty() && (receipts.size() >= RECEIPTS_MAX || !lines.ready())) {
+                    acknowledge(receipts);
+                    receipts.clear();
+                }
+            }
+        }
+    }
 
-/** After 409, the group delivers the records again. */
-private void acknowledge(List<String> receipts) {
- FailoverHttpClient http = Objects.requireNonNull(acknowledger);
- String body = FailoverHttpClient.json(Map.of("receipts", receipts));
- http.switchGateway();
- int status = 0;
- while (status != 204 && status != 409 && clients.isActive()) { status = http.send("POST", "/topics/" + topic.name() + "/ack", body, "Content-Type", "application/json").status(); }
-}
+    /** After 409, the group delivers the records again. */
+    private void acknowledge(List<String> receipts) {
+        FailoverHttpClient http = Objects.requireNonNull(acknowledger);
+        String body = FailoverHttpClient.json(Map.of("receipts", receipts));
+        http.switchGateway();
+        int status = 0;
+        while (status != 204 && status != 409 && clients.isActive()) {
+            status =
+                    http.send(
+                                    "POST",
+                                    "/topics/" + topic.name() + "/ack",
+                                    body,
+                                    "Content-Type",
+                                    "application/json")
+                            .status();
+        }
+    }
 
     private void onEvent(String type, JsonNode data) {
         if (type.equals("record")) {

@@ -57,7 +57,10 @@ final class FollowerAppends {
         boolean mayDrop(long fromOffset, long highWatermark, boolean mayBeCompacted)
                 throws IOException;
 
-        /** Asks to leave the ISR and ELR, and returns whether that has happened. Only then may damaged records that the leader has be dropped. */
+        /**
+         * Asks to leave the ISR and ELR, and returns whether that has happened. Only then may
+         * damaged records that the leader has be dropped.
+         */
         default boolean giveUpEligibility() {
             return true;
         }

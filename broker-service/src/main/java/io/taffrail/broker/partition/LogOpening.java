@@ -142,9 +142,14 @@ final class LogOpening {
         if (shouldLog) {
             // Log each reason once, because producers retry many times per second.
             lastLoggedReason = why;
-            LOG.error("cannot open the log of {}", id, e); } }
+            LOG.error("cannot open the log of {}", id, e);
+        }
+    }
 
-Rejection rejection(IOException e) { logFailure(e); return new Rejection(e instanceof LogInDoubtException
+    Rejection rejection(IOException e) {
+        logFailure(e);
+        return new Rejection(
+                e instanceof LogInDoubtException
                         ? ErrorCode.NOT_LEADER_OR_FOLLOWER
                         : ErrorCode.KAFKA_STORAGE_ERROR,
                 "the log of " + id + " cannot be opened: " + e.getMessage());

@@ -602,7 +602,7 @@ public final class Partition {
                 return;
             }
             openLog();
-        } catch (IOException e) { 
+        } catch (IOException e) {
             opening.logFailure(e);
             return;
         }

@@ -1,6 +1,5 @@
 package io.taffrail.broker.partition;
 
-import java.util.OptionalInt;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -11,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -56,12 +56,14 @@ final class TransactionStarts {
         private final List<PendingAppend> appends = new ArrayList<>();
         private Loop.Timer timeout = () -> {};
         private long pauseMs = PAUSE_MS_MIN;
-        
-/** Whether any marker has arrived since the last request to the coordinator. */
-private boolean isConfirmationStale;
 
-        /** How many appends waited at the first marker of transaction version 1, if there was one. */
-private OptionalInt beforeMarker = OptionalInt.empty();
+        /** Whether any marker has arrived since the last request to the coordinator. */
+        private boolean isConfirmationStale;
+
+        /**
+         * How many appends waited at the first marker of transaction version 1, if there was one.
+         */
+        private OptionalInt beforeMarker = OptionalInt.empty();
 
         Start(ProducerTransaction transaction) {
             this.transaction = transaction;

@@ -25,11 +25,15 @@ public record Effect(String text, boolean isLoss) {
                     "It also deletes any offsets in topics that you may not describe, which are not counted.",
                     true);
 
-    public static final Effect SPLIT_KEYS = note("The topic is a compacted table, and compaction works within each partition. A key that moves keeps its old value in the old partition, so consumers can read outdated values, and a deleted key can reappear. To avoid that, copy the table to a new topic with more partitions.");
+    public static final Effect SPLIT_KEYS =
+            note(
+                    "The topic is a compacted table, and compaction works within each partition. A key that moves keeps its old value in the old partition, so consumers can read outdated values, and a deleted key can reappear. To avoid that, copy the table to a new topic with more partitions.");
 
-public static final Effect QUEUE_RECREATED = note("The next request of any worker recreates the queue, which then delivers the topic's records again, including the finished ones. Stop all workers first, or pause the queue instead.");
+    public static final Effect QUEUE_RECREATED =
+            note(
+                    "The next request of any worker recreates the queue, which then delivers the topic's records again, including the finished ones. Stop all workers first, or pause the queue instead.");
 
-private static final int NAMES_MAX = 10;
+    private static final int NAMES_MAX = 10;
     private static final long HOUR_MS = 3_600_000;
     private static final String TIERING = "remote.storage.enable";
     private static final Pattern POLICY = Pattern.compile("(log\\.)?cleanup\\.policy");
@@ -156,13 +160,18 @@ private static final int NAMES_MAX = 10;
     }
 
     /** Raising the partition count. */
-public static List<Effect> ofGrowth(int before, int after, boolean isCompacted) {
- if (before == after) { return List.of(note("The topic already has " + count(after, "partition") + ".")); }
- Effect order = note("The topic grows from %d to %d partitions. Existing records stay in their partitions. New records with an existing key may go to a different partition, so their order relative to older records with that key is not guaranteed.".formatted(before, after));
- return isCompacted ? List.of(order, SPLIT_KEYS) : List.of(order);
-}
+    public static List<Effect> ofGrowth(int before, int after, boolean isCompacted) {
+        if (before == after) {
+            return List.of(note("The topic already has " + count(after, "partition") + "."));
+        }
+        Effect order =
+                note(
+                        "The topic grows from %d to %d partitions. Existing records stay in their partitions. New records with an existing key may go to a different partition, so their order relative to older records with that key is not guaranteed."
+                                .formatted(before, after));
+        return isCompacted ? List.of(order, SPLIT_KEYS) : List.of(order);
+    }
 
-public static Effect ofPendingRecords(String topic) {
+    public static Effect ofPendingRecords(String topic) {
         return new Effect(
                 "It also deletes the records that are scheduled for later delivery. `taffrail schedule list %s` shows them."
                         .formatted(topic),

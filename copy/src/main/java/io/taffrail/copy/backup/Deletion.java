@@ -87,8 +87,10 @@ public final class Deletion {
                 expired.add(entry.id());
             }
         }
-        if (!expired.isEmpty()) { expired.removeAll(new RestoreClaims(repository).backups(run.nowMs())); }
-return apply(expired.reversed(), false);
+        if (!expired.isEmpty()) {
+            expired.removeAll(new RestoreClaims(repository).backups(run.nowMs()));
+        }
+        return apply(expired.reversed(), false);
     }
 
     private Result apply(List<String> ids, boolean isDryRun) {

@@ -228,12 +228,15 @@ public final class Repository {
         }
     }
 
-    void put(String key, byte[] bytes, int length) { put(key, bytes, length, Long.MAX_VALUE); }
+    void put(String key, byte[] bytes, int length) {
+        put(key, bytes, length, Long.MAX_VALUE);
+    }
 
-void put(String key, byte[] bytes, int length, long timeoutMsMax) {
+    void put(String key, byte[] bytes, int length, long timeoutMsMax) {
         try {
             retry(
-                    "write " + key + " to", Math.min(timeoutMsMax, run.limits().timeoutMs()),
+                    "write " + key + " to",
+                    Math.min(timeoutMsMax, run.limits().timeoutMs()),
                     () -> {
                         store.put(key, bytes, length);
                         return key;
@@ -303,9 +306,11 @@ void put(String key, byte[] bytes, int length, long timeoutMsMax) {
                 });
     }
 
-    private <T> T retry(String verb, Run.Attempt<T> attempt) { return retry(verb, run.limits().timeoutMs(), attempt); }
+    private <T> T retry(String verb, Run.Attempt<T> attempt) {
+        return retry(verb, run.limits().timeoutMs(), attempt);
+    }
 
-private <T> T retry(String verb, long timeoutMs, Run.Attempt<T> attempt) {
+    private <T> T retry(String verb, long timeoutMs, Run.Attempt<T> attempt) {
         try {
             return run.retry(verb + " " + url(), timeoutMs, attempt);
         } catch (StoreException e) {

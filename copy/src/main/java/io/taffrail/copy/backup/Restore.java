@@ -1,6 +1,5 @@
 package io.taffrail.copy.backup;
 
-import java.util.function.Consumer;
 import io.taffrail.copy.Names;
 import io.taffrail.copy.SchemaIdMargin;
 import io.taffrail.copy.backup.Manifest.GroupOffset;
@@ -31,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -146,26 +146,43 @@ public final class Restore {
     }
 
     /**
- * @param warnings learns if the backup cannot be protected from expiry
- */
-public void apply(RestorePlan plan, Consumer<String> warnings) {
- String id = plan.backup().id();
- String clusterId = router.metadata().image().clusterId();
- var claims = new RestoreClaims(repository);
- // The source cluster sees its own restores in its metadata.
- boolean isClaimed = !clusterId.equals(plan.backup().clusterId()) && attempt(() -> claims.add(id, clusterId, run.nowMs()),
-   why -> warnings.accept("The backup can expire during this restore. Stop its schedule, or allow writes to restores/ in the target. " + why));
- // It may have expired before the claim.
- var _ = repository.find(id);
- restore(plan);
- if (isClaimed) { attempt(() -> claims.remove(id, clusterId), why -> warnings.accept("The backup does not expire for a week. " + why)); }
-}
+     * @param warnings learns if the backup cannot be protected from expiry
+     */
+    public void apply(RestorePlan plan, Consumer<String> warnings) {
+        String id = plan.backup().id();
+        String clusterId = router.metadata().image().clusterId();
+        var claims = new RestoreClaims(repository);
+        // The source cluster sees its own restores in its metadata.
+        boolean isClaimed =
+                !clusterId.equals(plan.backup().clusterId())
+                        && attempt(
+                                () -> claims.add(id, clusterId, run.nowMs()),
+                                why ->
+                                        warnings.accept(
+                                                "The backup can expire during this restore. Stop its schedule, or allow writes to restores/ in the target. "
+                                                        + why));
+        // It may have expired before the claim.
+        var _ = repository.find(id);
+        restore(plan);
+        if (isClaimed) {
+            attempt(
+                    () -> claims.remove(id, clusterId),
+                    why -> warnings.accept("The backup does not expire for a week. " + why));
+        }
+    }
 
-private static boolean attempt(Runnable step, Consumer<String> onFailure) {
- try { step.run(); return true; } catch (CopyException e) { Run.throwIfCancelled(); onFailure.accept(String.valueOf(e.getMessage())); return false; }
-}
+    private static boolean attempt(Runnable step, Consumer<String> onFailure) {
+        try {
+            step.run();
+            return true;
+        } catch (CopyException e) {
+            Run.throwIfCancelled();
+            onFailure.accept(String.valueOf(e.getMessage()));
+            return false;
+        }
+    }
 
-private void restore(RestorePlan plan) {
+    private void restore(RestorePlan plan) {
         List<RestoredTopic> open = plan.unfinished();
         write(plan, open);
         long untilMs = run.nowMs() + plan.options().effectivePauseMs();

@@ -1,10 +1,10 @@
 package io.taffrail.copy.backup;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.taffrail.copy.run.CopyException;
 import java.util.HashSet;
 import java.util.Set;
-import io.taffrail.copy.run.CopyException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Objects by which a restore tells the source cluster's schedule not to expire its backup. */
 final class RestoreClaims {
@@ -16,7 +16,8 @@ final class RestoreClaims {
     private static final long WRITE_MS = 10_000;
 
     private static final String PREFIX = "restores/";
-    private static final Pattern NAME = Pattern.compile(PREFIX + "(" + Repository.ID + ")\\.[^./]+\\.(\\d{1,18})");
+    private static final Pattern NAME =
+            Pattern.compile(PREFIX + "(" + Repository.ID + ")\\.[^./]+\\.(\\d{1,18})");
 
     private final Repository repository;
 
@@ -33,7 +34,9 @@ final class RestoreClaims {
 
     /** Also removes the claims of the cluster's earlier attempts. */
     void remove(String backupId, String clusterId) {
-        repository.sizes(PREFIX).keySet().stream().filter(key -> key.startsWith(prefix(backupId, clusterId))).forEach(repository::delete);
+        repository.sizes(PREFIX).keySet().stream()
+                .filter(key -> key.startsWith(prefix(backupId, clusterId)))
+                .forEach(repository::delete);
     }
 
     private static String prefix(String backupId, String clusterId) {

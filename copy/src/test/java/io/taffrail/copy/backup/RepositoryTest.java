@@ -87,26 +87,27 @@ class RepositoryTest {
     }
 
     @Test
-void aBackupDoesNotExpireWhileAnotherClusterRestoresIt() {
- Range needed = upload(OLD, "needed");
- write(OLD, "a", 0, Kind.COMPLETE, needed);
- Manifest newest = write(NEW, "a", DAY_MS, Kind.COMPLETE);
- var deletion = new Deletion(repository, run);
- var claims = new RestoreClaims(repository);
- claims.add(OLD, "abandoned", run.nowMs() - 8 * DAY_MS);
- claims.add(OLD, "b", run.nowMs() - 6 * DAY_MS);
- claims.add(OLD, "c", run.nowMs());
+    void aBackupDoesNotExpireWhileAnotherClusterRestoresIt() {
+        Range needed = upload(OLD, "needed");
+        write(OLD, "a", 0, Kind.COMPLETE, needed);
+        Manifest newest = write(NEW, "a", DAY_MS, Kind.COMPLETE);
+        var deletion = new Deletion(repository, run);
+        var claims = new RestoreClaims(repository);
+        claims.add(OLD, "abandoned", run.nowMs() - 8 * DAY_MS);
+        claims.add(OLD, "b", run.nowMs() - 6 * DAY_MS);
+        claims.add(OLD, "c", run.nowMs());
 
- claims.remove(OLD, "c");
- assertThat(deletion.expire(newest, Keep.newest(1), Set.of(), false).backups()).isEmpty();
- assertThat(repository.sizes(Repository.DATA)).containsKey(needed.object());
+        claims.remove(OLD, "c");
+        assertThat(deletion.expire(newest, Keep.newest(1), Set.of(), false).backups()).isEmpty();
+        assertThat(repository.sizes(Repository.DATA)).containsKey(needed.object());
 
- claims.remove(OLD, "b");
- assertThat(deletion.expire(newest, Keep.newest(1), Set.of(), false).backups()).containsExactly(OLD);
- assertThat(repository.sizes("restores/")).isEmpty();
-}
+        claims.remove(OLD, "b");
+        assertThat(deletion.expire(newest, Keep.newest(1), Set.of(), false).backups())
+                .containsExactly(OLD);
+        assertThat(repository.sizes("restores/")).isEmpty();
+    }
 
-@Test
+    @Test
     void verifyNamesEveryMissingAndCorruptObject() throws IOException {
         Range missing = upload(OLD, "missing");
         Range flipped = upload(OLD, "flipped");

@@ -332,7 +332,8 @@ public final class BackupSimulation {
                                             command.cluster(), command.repository(), command.run());
                             restore.apply(
                                     restore.plan(
-                                            point.manifest().id(), Secrets.WITHOUT_KEY, options), _ -> {});
+                                            point.manifest().id(), Secrets.WITHOUT_KEY, options),
+                                    _ -> {});
                         }));
         site.join();
         Violation.require(objects.equals(before), "a restore has changed the store");

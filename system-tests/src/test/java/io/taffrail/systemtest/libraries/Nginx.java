@@ -22,14 +22,21 @@ public final class Nginx {
     }
 
     /** In front of two gateways. */
-public static ReverseProxy balancing(Path directory, int firstPort, int secondPort) throws IOException {
- int port = FreePorts.next();
- String upstream = ReverseProxy.manual("nginx", 1, firstPort).replace("gateway-1", "127.0.0.1").replace("gateway-2:" + firstPort, "127.0.0.1:" + secondPort);
- String server = manual(firstPort).replaceFirst("upstream taffrail .*", upstream).replace("listen 80;", "listen 127.0.0.1:" + port + ";");
- return start(directory, server, "http://127.0.0.1:" + port + "/kafka");
-}
+    public static ReverseProxy balancing(Path directory, int firstPort, int secondPort)
+            throws IOException {
+        int port = FreePorts.next();
+        String upstream =
+                ReverseProxy.manual("nginx", 1, firstPort)
+                        .replace("gateway-1", "127.0.0.1")
+                        .replace("gateway-2:" + firstPort, "127.0.0.1:" + secondPort);
+        String server =
+                manual(firstPort)
+                        .replaceFirst("upstream taffrail .*", upstream)
+                        .replace("listen 80;", "listen 127.0.0.1:" + port + ";");
+        return start(directory, server, "http://127.0.0.1:" + port + "/kafka");
+    }
 
-/** Terminates TLS, and offers HTTP/2. */
+    /** Terminates TLS, and offers HTTP/2. */
     static ReverseProxy start(Path directory, int gatewayPort, ServerCertificate tls)
             throws IOException {
         int port = FreePorts.next();

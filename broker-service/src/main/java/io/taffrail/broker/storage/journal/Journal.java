@@ -340,8 +340,8 @@ public final class Journal {
     }
 
     /**
-     * Preallocates each file's first block, so that the entry that forgets a log can be written even on a full
-     * disk.
+     * Preallocates each file's first block, so that the entry that forgets a log can be written
+     * even on a full disk.
      */
     private void open() throws IOException {
         disk.createDirectories(path);

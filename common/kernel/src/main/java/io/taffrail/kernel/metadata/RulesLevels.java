@@ -164,11 +164,12 @@ public record RulesLevels(short min, short max) {
 
     /** From this level on, there are streams groups, whose records older gateways skip. */
     public static final short STREAMS_GROUPS = 11;
-/** From this level on, every gateway accepts a stream's receipts. */
-public static final short STREAM_RECEIPTS = 11;
 
-/** From this level on, a write with an idempotency key can commit offsets as a group member. */
-public static final short KEYED_MEMBERS = 11;
+    /** From this level on, every gateway accepts a stream's receipts. */
+    public static final short STREAM_RECEIPTS = 11;
+
+    /** From this level on, a write with an idempotency key can commit offsets as a group member. */
+    public static final short KEYED_MEMBERS = 11;
 
     public boolean includes(short level) {
         return level >= min && level <= max;

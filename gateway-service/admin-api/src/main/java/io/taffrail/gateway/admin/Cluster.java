@@ -1,6 +1,5 @@
 package io.taffrail.gateway.admin;
 
-import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.clusterclient.AccessAdmin;
 import io.taffrail.gateway.clusterclient.Accounts;
@@ -26,6 +25,7 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -386,5 +386,7 @@ public final class Cluster {
         }
     }
 
-boolean isCompacted(String topic) { return configs(topic).topicList(topic, TopicConfigs.CLEANUP_POLICY).contains("compact"); }
+    boolean isCompacted(String topic) {
+        return configs(topic).topicList(topic, TopicConfigs.CLEANUP_POLICY).contains("compact");
+    }
 }

@@ -102,7 +102,8 @@ final class OperationResources {
             @JsonProperty("topic_name") String topicName,
             @JsonProperty("is_new") boolean isNew,
             @JsonProperty("may_delete_records") boolean mayDeleteRecords,
-            List<Difference> changes, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String warning) {}
+            List<Difference> changes,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String warning) {}
 
     /**
      * The progress of a broker's drain.

@@ -1,7 +1,5 @@
 package io.taffrail.gateway.admin;
 
-import io.taffrail.plan.Effect;
-import org.jspecify.annotations.Nullable;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.ExampleObject;
@@ -22,6 +20,7 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -197,16 +197,22 @@ public final class TopicDefinitionsController {
                                         change.wanted().name(),
                                         change.isNew(),
                                         change.mayDeleteRecords(),
-                                        change.differences(), warning(change)))
+                                        change.differences(),
+                                        warning(change)))
                         .toList(),
                 planId);
     }
 
     private @Nullable String warning(TopicChange change) {
- boolean isGrown = !change.isNew() && change.differences().getFirst().name().equals(ImportPlan.PARTITIONS);
- return isGrown && cluster.isCompacted(change.wanted().name()) ? Effect.SPLIT_KEYS.text() : null; }
+        boolean isGrown =
+                !change.isNew()
+                        && change.differences().getFirst().name().equals(ImportPlan.PARTITIONS);
+        return isGrown && cluster.isCompacted(change.wanted().name())
+                ? Effect.SPLIT_KEYS.text()
+                : null;
+    }
 
-/** Includes the effective values of the settings, which a topic may inherit. */
+    /** Includes the effective values of the settings, which a topic may inherit. */
     private Plan targets(ImportPlan plan, MetadataImage image) {
         Map<ConfigResource, List<ConfigChange>> settings = new LinkedHashMap<>();
         for (TopicChange change : plan.changes()) {

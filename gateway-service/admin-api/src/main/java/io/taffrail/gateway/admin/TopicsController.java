@@ -1,6 +1,5 @@
 package io.taffrail.gateway.admin;
 
-import io.taffrail.kernel.config.TopicConfigs;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.admin.Resources.Listing;
 import io.taffrail.gateway.admin.Resources.Topic;
@@ -140,7 +139,11 @@ public final class TopicsController {
                                                 before.partitions().size(),
                                                 "after",
                                                 count)
-                                        .withEffects(() -> Effect.ofGrowth(before.partitions().size(), count, cluster.isCompacted(name))),
+                                        .withEffects(() ->
+                                                Effect.ofGrowth(
+                                                        before.partitions().size(),
+                                                        count,
+                                                        cluster.isCompacted(name))),
                         () -> {
                             if (isChanged) {
                                 cluster.execute(
@@ -168,8 +171,6 @@ public final class TopicsController {
                 image -> image.topic(topic.id()) == null);
         return ResponseEntity.noContent().build();
     }
-
-    
 
     private Plan deletion(TopicImage topic) {
         TopicUse.Readers readers = cluster.use().readers(cluster, topic.name());

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.app;
 
-import io.taffrail.gateway.rest.write.RejectedLines;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.alerts.ClusterNotices;
@@ -57,6 +56,7 @@ import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.inbound.InboundIndex;
 import io.taffrail.gateway.rest.inbound.InboundServices;
 import io.taffrail.gateway.rest.write.AbandonedUploads;
+import io.taffrail.gateway.rest.write.RejectedLines;
 import io.taffrail.gateway.search.Searches;
 import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.gateway.ws.SocketUpgrades;
@@ -108,14 +108,16 @@ class DashboardViewsConfiguration {
             LocalNotices local,
             InboundIndex inbound,
             WebhookWorkers webhooks,
-            AbandonedUploads uploads, RejectedLines lines,
+            AbandonedUploads uploads,
+            RejectedLines lines,
             ClusterMetadata cluster,
             BrokerProbe probe,
             GatewayTime time,
             MeterRegistry meters) {
         local.add(() -> inbound.notices(time.clock().nowMs()));
         local.add(webhooks::notices);
-        local.add(uploads::notices); local.add(lines::notices);
+        local.add(uploads::notices);
+        local.add(lines::notices);
         var notices =
                 new ClusterNotices(
                         properties.nodeId(), local, cluster::image, probe::notices, time.clock());

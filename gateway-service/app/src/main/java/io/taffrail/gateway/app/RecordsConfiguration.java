@@ -1,7 +1,5 @@
 package io.taffrail.gateway.app;
 
-import io.taffrail.gateway.rest.write.RejectedLines;
-import io.taffrail.gateway.rest.read.AckEndpoint;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.admin.Cluster;
@@ -34,11 +32,13 @@ import io.taffrail.gateway.rest.TopicsServlet;
 import io.taffrail.gateway.rest.connection.HttpStreams;
 import io.taffrail.gateway.rest.inbound.InboundAdministration;
 import io.taffrail.gateway.rest.peer.PeerClient;
+import io.taffrail.gateway.rest.read.AckEndpoint;
 import io.taffrail.gateway.rest.schedule.ScheduleEndpoint;
 import io.taffrail.gateway.rest.v2.ConsumersServlet;
 import io.taffrail.gateway.rest.webhook.WebhookEndpoint;
 import io.taffrail.gateway.rest.write.AbandonedUploads;
 import io.taffrail.gateway.rest.write.KeyedSender;
+import io.taffrail.gateway.rest.write.RejectedLines;
 import io.taffrail.gateway.rest.write.WritePipeline;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.SharedFetches;
@@ -150,11 +150,14 @@ class RecordsConfiguration {
     }
 
     @Bean
-RejectedLines rejectedLines(GatewayTime time, ClusterMetadata metadata) { return new RejectedLines(time.clock(), id -> metadata.image().topic(id) != null); }
+    RejectedLines rejectedLines(GatewayTime time, ClusterMetadata metadata) {
+        return new RejectedLines(time.clock(), id -> metadata.image().topic(id) != null);
+    }
 
-@Bean
+    @Bean
     WritePipeline writePipeline(
-            RejectedLines rejected,AbandonedUploads abandoned,
+            RejectedLines rejected,
+            AbandonedUploads abandoned,
             TopicDirectory topics,
             BatchingProducer producer,
             AtomicWriteValidator admission,
@@ -173,7 +176,8 @@ RejectedLines rejectedLines(GatewayTime time, ClusterMetadata metadata) { return
                 bodies,
                 streams,
                 properties.uploadResults(),
-                abandoned, rejected,
+                abandoned,
+                rejected,
                 recordsIn.counter()::increment);
     }
 
@@ -327,7 +331,9 @@ RejectedLines rejectedLines(GatewayTime time, ClusterMetadata metadata) { return
 
     @Bean
     ServletRegistrationBean<TopicsServlet> topicsServlet(
-            GatewayConfig config, PeerClient peers,WritePipeline pipeline,
+            GatewayConfig config,
+            PeerClient peers,
+            WritePipeline pipeline,
             BatchingProducer producer,
             ConditionalProducer conditional,
             Subscriptions subscriptions,
@@ -353,7 +359,9 @@ RejectedLines rejectedLines(GatewayTime time, ClusterMetadata metadata) { return
                         history,
                         groups,
                         queues,
-                        webhooks, new AckEndpoint(config.nodeId(), groups, peers, pipeline.bodies()), upgrades,
+                        webhooks,
+                        new AckEndpoint(config.nodeId(), groups, peers, pipeline.bodies()),
+                        upgrades,
                         streams,
                         time.clock(),
                         recordsIn.counter()::increment,

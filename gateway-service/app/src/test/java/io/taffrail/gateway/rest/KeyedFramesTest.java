@@ -1,95 +1,128 @@
 package io.taffrail.gateway.rest;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.ws.SocketProbe;
-import java.util.stream.IntStream;
+import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
-import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.kernel.metadata.RulesLevels;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** WebSocket frames with an idempotency key, and the POSTs that repeat them. */
 class KeyedFramesTest {
- private static MemoryGateway gateway;
- private static HttpProbe http;
+    private static MemoryGateway gateway;
+    private static HttpProbe http;
 
- @BeforeAll
- static void start() {
-  gateway = MemoryGateway.start(Map.of());
-  gateway.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.KEYED_MEMBERS));
-  http = new HttpProbe(gateway);
- }
+    @BeforeAll
+    static void start() {
+        gateway = MemoryGateway.start(Map.of());
+        gateway.cluster()
+                .apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.KEYED_MEMBERS));
+        http = new HttpProbe(gateway);
+    }
 
- @AfterAll
- static void stop() { gateway.close(); }
+    @AfterAll
+    static void stop() {
+        gateway.close();
+    }
 
- @ParameterizedTest
- @CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
                     a | /ws | {"type":"produce","topic":"a","records":[{"value":1}],"idempotency_key":"k"} | /topics/a/records?mode=record | [{"value":1}]
                     b | /topics/b/produce?mode=record | {"idempotency_key": "k", "key": 2, "value": 1} | /topics/b/records?mode=record | {"key": 2, "value": 1}
                     c | /ws | {"type": "transaction", "records": [{"topic": "c", "value": 1}], "id": "x", "idempotency_key": "k"} | /transactions | {"records": [{"topic": "c", "value": 1}]}
                     d | /ws | {"type":"produce","topic":"d","records":[{"value":1},{"value":2,"deliver_after":"1h"}],"idempotency_key":"k"} | /topics/d/records?mode=record | [{"value":1},{"value":2,"deliver_after":"1h"}]
                     """)
- void aFrameIsStoredOnceHoweverItIsRepeated(String topic, String socket, String frame, String path, String body) throws Exception {
-  JsonNode first = send(socket, frame);
-  JsonNode again = send(socket, frame);
-  var posted = http.post(path, body, "Content-Type", "application/json", "Idempotency-Key", "k");
+    void aFrameIsStoredOnceHoweverItIsRepeated(
+            String topic, String socket, String frame, String path, String body) throws Exception {
+        JsonNode first = send(socket, frame);
+        JsonNode again = send(socket, frame);
+        var posted =
+                http.post(path, body, "Content-Type", "application/json", "Idempotency-Key", "k");
 
-  assertThat(first.propertyNames()).as(first.toString()).contains("results").doesNotContain("replayed");
-  assertThat(again.get("replayed").asBoolean()).isTrue();
-  assertThat(first.get("results")).isEqualTo(again.get("results")).isEqualTo(JsonMapper.shared().readTree(posted.body()).get("results"));
-  assertThat(send(socket, frame.replace("1}", "3}")).get("status").asInt()).isEqualTo(422);
-  assertThat(values(topic)).containsExactly(1);
- }
+        assertThat(first.propertyNames())
+                .as(first.toString())
+                .contains("results")
+                .doesNotContain("replayed");
+        assertThat(again.get("replayed").asBoolean()).isTrue();
+        assertThat(first.get("results"))
+                .isEqualTo(again.get("results"))
+                .isEqualTo(JsonMapper.shared().readTree(posted.body()).get("results"));
+        assertThat(send(socket, frame.replace("1}", "3}")).get("status").asInt()).isEqualTo(422);
+        assertThat(values(topic)).containsExactly(1);
+    }
 
- @Test
- void framesKeepTheirOrderAndAreReplayedUnderALowerSizeLimit() throws Exception {
-  String frame = "{\"idempotency_key\":\"%d\",\"value\":%<d}";
-  String path = "/topics/order/produce?mode=record";
-  try (var socket = SocketProbe.open(gateway, path)) {
-   IntStream.range(0, 40).forEach(i -> socket.say(frame.formatted(i % 20)));
-   for (int i = 0; i < 40; i++) { socket.hear("produced"); }
-  }
-  gateway.cluster().configure("order", "max.message.bytes", "1");
+    @Test
+    void framesKeepTheirOrderAndAreReplayedUnderALowerSizeLimit() throws Exception {
+        String frame = "{\"idempotency_key\":\"%d\",\"value\":%<d}";
+        String path = "/topics/order/produce?mode=record";
+        try (var socket = SocketProbe.open(gateway, path)) {
+            IntStream.range(0, 40).forEach(i -> socket.say(frame.formatted(i % 20)));
+            for (int i = 0; i < 40; i++) {
+                socket.hear("produced");
+            }
+        }
+        gateway.cluster().configure("order", "max.message.bytes", "1");
 
-  assertThat(send(path, frame.formatted(0)).has("replayed")).isTrue();
-  assertThat(send(path, frame.formatted(20)).get("status").asInt()).isEqualTo(413);
-  assertThat(values("order")).isEqualTo(IntStream.range(0, 20).boxed().toList());
- }
+        assertThat(send(path, frame.formatted(0)).has("replayed")).isTrue();
+        assertThat(send(path, frame.formatted(20)).get("status").asInt()).isEqualTo(413);
+        assertThat(values("order")).isEqualTo(IntStream.range(0, 20).boxed().toList());
+    }
 
- @Test
- void aMemberThatReconnectsGetsTheResultOfItsCommittedTransaction() throws Exception {
-  http.post("/topics/in/records", "1");
-  String frame = "{\"type\":\"transaction\",\"idempotency_key\":\"%s\",\"records\":[{\"topic\":\"out\",\"value\":1}],\"offsets\":{\"g\":[{\"topic\":\"in\",\"partition\":0,\"offset\":0}]}}";
-  String path = "/topics/in/ws?group=g&ack=manual&from=earliest";
-  try (var member = SocketProbe.open(gateway, path)) { member.hear("record"); member.say(frame.formatted("k")); assertThat(member.hear()).contains("committed"); }
+    @Test
+    void aMemberThatReconnectsGetsTheResultOfItsCommittedTransaction() throws Exception {
+        http.post("/topics/in/records", "1");
+        String frame =
+                "{\"type\":\"transaction\",\"idempotency_key\":\"%s\",\"records\":[{\"topic\":\"out\",\"value\":1}],\"offsets\":{\"g\":[{\"topic\":\"in\",\"partition\":0,\"offset\":0}]}}";
+        String path = "/topics/in/ws?group=g&ack=manual&from=earliest";
+        try (var member = SocketProbe.open(gateway, path)) {
+            member.hear("record");
+            member.say(frame.formatted("k"));
+            assertThat(member.hear()).contains("committed");
+        }
 
-  try (var member = SocketProbe.open(gateway, path)) { member.hear("assigned");
-    member.say(frame.formatted("k")); assertThat(member.hear()).contains("\"replayed\":true");
-    member.say(frame.formatted("other")); assertThat(member.hear()).contains("\"status\":409"); }
-  assertThat(values("out")).containsExactly(1);
- }
+        try (var member = SocketProbe.open(gateway, path)) {
+            member.hear("assigned");
+            member.say(frame.formatted("k"));
+            assertThat(member.hear()).contains("\"replayed\":true");
+            member.say(frame.formatted("other"));
+            assertThat(member.hear()).contains("\"status\":409");
+        }
+        assertThat(values("out")).containsExactly(1);
+    }
 
- @ParameterizedTest
- @ValueSource(strings = {"7", "\"\"", "\" \"", "\"é\"", "\"k\",\"acks\":1"})
- void anInvalidKeyIsRejected(String key) throws Exception {
-  String frame = "{\"type\":\"produce\",\"topic\":\"bad\",\"records\":[{\"value\":1}],\"idempotency_key\":%s}";
+    @ParameterizedTest
+    @ValueSource(strings = {"7", "\"\"", "\" \"", "\"é\"", "\"k\",\"acks\":1"})
+    void anInvalidKeyIsRejected(String key) throws Exception {
+        String frame =
+                "{\"type\":\"produce\",\"topic\":\"bad\",\"records\":[{\"value\":1}],\"idempotency_key\":%s}";
 
-  assertThat(send("/ws", frame.formatted(key)).get("status").asInt()).isEqualTo(400);
- }
+        assertThat(send("/ws", frame.formatted(key)).get("status").asInt()).isEqualTo(400);
+    }
 
- private static JsonNode send(String path, String frame) throws Exception {
-  try (var socket = SocketProbe.open(gateway, path)) { socket.say(frame); return JsonMapper.shared().readTree(socket.hear()); }
- }
+    private static JsonNode send(String path, String frame) throws Exception {
+        try (var socket = SocketProbe.open(gateway, path)) {
+            socket.say(frame);
+            return JsonMapper.shared().readTree(socket.hear());
+        }
+    }
 
- private static List<Integer> values(String topic) throws Exception { return JsonMapper.shared().readTree(http.records(topic)).findValues("value").stream().map(JsonNode::asInt).toList(); }
+    private static List<Integer> values(String topic) throws Exception {
+        return JsonMapper.shared().readTree(http.records(topic)).findValues("value").stream()
+                .map(JsonNode::asInt)
+                .toList();
+    }
 }

@@ -1,11 +1,12 @@
 package io.taffrail.gateway.consume;
 
-import java.util.function.LongSupplier;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 
 /**
- * Counts the records of an HTTP stream that its client has not confirmed. Like a WebSocket's pong, a receipt shows that everything before it was read. Thread-safe, without I/O.
+ * Counts the records of an HTTP stream that its client has not confirmed. Like a WebSocket's pong,
+ * a receipt shows that everything before it was read. Thread-safe, without I/O.
  */
 public final class ReceiptWindow {
 

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.search;
 
-import java.util.function.LongConsumer;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.filter.RecordMatcher;
 import io.taffrail.protocol.records.BatchHeader;
@@ -8,6 +7,7 @@ import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.schema.format.LargeRecordLock;
 import java.nio.ByteBuffer;
+import java.util.function.LongConsumer;
 
 /**
  * Finds the matching records in fetched batches. It scans the bytes of a whole batch first, and
@@ -30,7 +30,7 @@ final class BatchSearch implements AutoCloseable {
     }
 
     private RecordMatcher matcher;
-private LongConsumer onRecord = _ -> {};
+    private LongConsumer onRecord = _ -> {};
     private final LargeRecordLock turn = new LargeRecordLock();
     private BatchReader reader = Read.newReader();
 
@@ -46,8 +46,10 @@ private LongConsumer onRecord = _ -> {};
         matcher = other;
     }
 
-/** The listener gets the offset of every record, whether or not it matches. */
-void observe(LongConsumer listener) { onRecord = listener; }
+    /** The listener gets the offset of every record, whether or not it matches. */
+    void observe(LongConsumer listener) {
+        onRecord = listener;
+    }
 
     /**
      * Searches the records from {@code from} to {@code to}, exclusive.
@@ -93,7 +95,7 @@ void observe(LongConsumer listener) { onRecord = listener; }
                 isWanted = isWanted || matcher.isEncoded(reader);
                 long offset = reader.offset();
                 onRecord.accept(offset);
-hasMore = offset < to;
+                hasMore = offset < to;
                 if (isWanted && hasMore && offset >= from && matcher.matches(reader)) {
                     boolean continues = match.found(reader);
                     next = offset + 1;

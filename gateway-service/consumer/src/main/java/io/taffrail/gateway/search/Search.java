@@ -48,7 +48,7 @@ public final class Search implements AutoCloseable {
     private long bytes;
     private long found;
     private int failedAttempts;
-private boolean hasMissedKey;
+    private boolean hasMissedKey;
     private String matchedTopic = "";
 
     Search(SearchPlan plan, PartitionReader reader, Searches searches) {
@@ -93,7 +93,8 @@ private boolean hasMissedKey;
     }
 
     /** Whether the whole range has been searched. */
-    public boolean isAtEnd() { return records == total && !mayLackKeys();
+    public boolean isAtEnd() {
+        return records == total && !mayLackKeys();
     }
 
     public SearchProgress progress() {
@@ -121,11 +122,16 @@ private boolean hasMissedKey;
      */
     public @Nullable Rejection step(MatchSink matches) throws InterruptedException {
         Rejection failure = searchNext(matches);
-        return failure == null && mayLackKeys() ? new Rejection(ErrorCode.LEADER_NOT_AVAILABLE,
-"the listing may be incomplete, because keys that changed during it were compacted or exceed the gateway's memory, or a log was truncated: retry") : failure; }
+        return failure == null && mayLackKeys()
+                ? new Rejection(
+                        ErrorCode.LEADER_NOT_AVAILABLE,
+                        "the listing may be incomplete, because keys that changed during it were compacted or exceed the gateway's memory, or a log was truncated: retry")
+                : failure;
+    }
 
-/** Keys that a table listing has missed follow its range, so a next page has them. */
-private boolean mayLackKeys() { return hasMissedKey || (snapshot != null && !snapshot.isIntact());
+    /** Keys that a table listing has missed follow its range, so a next page has them. */
+    private boolean mayLackKeys() {
+        return hasMissedKey || (snapshot != null && !snapshot.isIntact());
     }
 
     private @Nullable Rejection searchNext(MatchSink matches) throws InterruptedException {
@@ -167,10 +173,21 @@ private boolean mayLackKeys() { return hasMissedKey || (snapshot != null && !sna
 
     private @Nullable Rejection search(
             Cursor cursor, Fetched fetched, long fetchedTo, MatchSink matches) {
-        var expected = new ExpectedOffsets(cursor.position(), snapshot == null ? new long[0] : snapshot.replaced(cursor.partition(), cursor.position(), fetchedTo, fetched.endOffset(), reader.sleeper()));
-batches.observe(expected::onRecord);
-if (!fetched.batches().hasRemaining()) {
-            moveTo(cursor, fetchedTo); hasMissedKey |= expected.isAnyMissingBefore(cursor.position());
+        var expected =
+                new ExpectedOffsets(
+                        cursor.position(),
+                        snapshot == null
+                                ? new long[0]
+                                : snapshot.replaced(
+                                        cursor.partition(),
+                                        cursor.position(),
+                                        fetchedTo,
+                                        fetched.endOffset(),
+                                        reader.sleeper()));
+        batches.observe(expected::onRecord);
+        if (!fetched.batches().hasRemaining()) {
+            moveTo(cursor, fetchedTo);
+            hasMissedKey |= expected.isAnyMissingBefore(cursor.position());
             return null;
         }
         failedAttempts = 0;
@@ -182,7 +199,8 @@ if (!fetched.batches().hasRemaining()) {
         switch (searchedTo) {
             case CallResult.Success<Long>(Long next) -> {
                 bytes += fetched.batches().remaining();
-                records += cursor.searchedUpTo(next); hasMissedKey |= expected.isAnyMissingBefore(cursor.position());
+                records += cursor.searchedUpTo(next);
+                hasMissedKey |= expected.isAnyMissingBefore(cursor.position());
                 if (next < Math.min(fetchedTo, cursor.end())) {
                     releaseMemory();
                 }

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.protocol.records.BatchReader;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -54,12 +54,14 @@ public interface TablePart {
         /** False when keys may be missing: memory has run out, or a log was truncated. */
         boolean isIntact();
 
-/**
- * The ascending offsets of its records in a range whose keys have changed since. Only those can have been compacted away. Waits until the table has read up to {@code logEnd}.
- *
- * @return null if that is unknown
- */
-long @Nullable [] replaced(TopicPartition partition, long from, long to, long logEnd, Sleeper sleeper);
+        /**
+         * The ascending offsets of its records in a range whose keys have changed since. Only those
+         * can have been compacted away. Waits until the table has read up to {@code logEnd}.
+         *
+         * @return null if that is unknown
+         */
+        long @Nullable [] replaced(
+                TopicPartition partition, long from, long to, long logEnd, Sleeper sleeper);
 
         @Override
         void close();

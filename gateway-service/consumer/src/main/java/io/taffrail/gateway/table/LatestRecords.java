@@ -1,11 +1,11 @@
 package io.taffrail.gateway.table;
 
-import java.util.stream.LongStream;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.keys.KeyIndex;
 import io.taffrail.protocol.records.KeyHash;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** One record or tombstone for each key, with memory accounting. Not thread-safe. */
@@ -81,9 +81,11 @@ final class LatestRecords {
         tombstones.retire();
     }
 
-    LongStream recordOffsets() { return records.offsets(); }
+    LongStream recordOffsets() {
+        return records.offsets();
+    }
 
-int size() {
+    int size() {
         return records.size() + tombstones.size();
     }
 

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.table;
 
-import io.taffrail.gateway.stream.TablePart;
-import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.schema.KeyVersions;
+import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.gateway.table.LatestRecords.Entry;
+import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.KeyHash;
@@ -26,7 +26,7 @@ final class PartitionTable {
 
     private static final long CATCH_UP_MS = 5_000;
 
-private final LongPredicate hasRoom;
+    private final LongPredicate hasRoom;
     private final IndexSpace space;
     private final LatestRecords index;
     private final List<Snapshot> snapshots = new ArrayList<>();
@@ -242,14 +242,21 @@ private final LongPredicate hasRoom;
         }
 
         /** See {@link TablePart.Snapshot#replaced}. */
-long @Nullable [] replaced(long from, long to, long logEnd, Sleeper sleeper) {
-  var reached = reach(logEnd);
-  sleeper.await(reached, CATCH_UP_MS);
-  reached.complete(false);
-  synchronized (PartitionTable.this) { return position < logEnd ? null : replaced.recordOffsets().filter(offset -> offset >= from && offset < to).sorted().toArray(); }
-}
+        long @Nullable [] replaced(long from, long to, long logEnd, Sleeper sleeper) {
+            var reached = reach(logEnd);
+            sleeper.await(reached, CATCH_UP_MS);
+            reached.complete(false);
+            synchronized (PartitionTable.this) {
+                return position < logEnd
+                        ? null
+                        : replaced.recordOffsets()
+                                .filter(offset -> offset >= from && offset < to)
+                                .sorted()
+                                .toArray();
+            }
+        }
 
-void close() {
+        void close() {
             synchronized (PartitionTable.this) {
                 snapshots.remove(this);
                 replaced.clear();

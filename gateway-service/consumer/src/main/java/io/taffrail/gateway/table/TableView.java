@@ -1,12 +1,11 @@
 package io.taffrail.gateway.table;
 
-import java.util.Objects;
-import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.Murmur2;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.gateway.table.LatestRecords.Entry;
+import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.KeyHash;
 import java.nio.ByteBuffer;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,8 @@ final class TableView {
     }
 
     private record Frozen(
-            Map<TopicPartition, TablePart> parts, Map<TopicPartition, PartitionTable.Snapshot> snapshots)
+            Map<TopicPartition, TablePart> parts,
+            Map<TopicPartition, PartitionTable.Snapshot> snapshots)
             implements TablePart.Snapshot {
         @Override
         public boolean isIntact() {
@@ -56,9 +57,13 @@ final class TableView {
         }
 
         @Override
-public long @Nullable [] replaced(TopicPartition partition, long from, long to, long logEnd, Sleeper sleeper) { return Objects.requireNonNull(snapshots.get(partition)).replaced(from, to, logEnd, sleeper); }
+        public long @Nullable [] replaced(
+                TopicPartition partition, long from, long to, long logEnd, Sleeper sleeper) {
+            return Objects.requireNonNull(snapshots.get(partition))
+                    .replaced(from, to, logEnd, sleeper);
+        }
 
-@Override
+        @Override
         public void close() {
             snapshots.values().forEach(PartitionTable.Snapshot::close);
         }

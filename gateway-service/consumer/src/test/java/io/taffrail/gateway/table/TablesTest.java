@@ -1,16 +1,5 @@
 package io.taffrail.gateway.table;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.ArrayList;
-import io.taffrail.protocol.records.BatchReader;
-import io.taffrail.gateway.memory.MemoryBudget;
-import io.taffrail.gateway.stream.RecordFilter;
-import io.taffrail.gateway.stream.ResumeToken;
-import io.taffrail.gateway.search.MatchSink;
-import io.taffrail.gateway.search.Searches;
-import io.taffrail.gateway.search.Search;
-import io.taffrail.gateway.search.SearchPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,16 +10,25 @@ import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.keys.Murmur2;
+import io.taffrail.gateway.memory.MemoryBudget;
 import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.search.MatchSink;
+import io.taffrail.gateway.search.Search;
+import io.taffrail.gateway.search.SearchPlan;
+import io.taffrail.gateway.search.Searches;
+import io.taffrail.gateway.stream.RecordFilter;
+import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Scheduler;
+import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +36,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tables over logs in memory. */
 class TablesTest {
@@ -67,35 +67,52 @@ class TablesTest {
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void aListingHasAChangedKeyOrDoesNotReportItsEnd(boolean isOvertaken) throws Exception {
- cluster.addTopic("prices", 1);
- List.of("a", "a", "b", "c").forEach(key -> write(FIRST, key, "1"));
- cluster.compact(FIRST);
- var plan = new SearchPlan(new ResumeToken(Map.of(FIRST, 0L)), Map.of(), new RecordFilter(List.of()), 100, ENOUGH_BYTES, Isolation.COMMITTED, Map.of(FIRST, open(FIRST)));
- var offsets = new Offsets(new ArrayList<>());
+    @ValueSource(booleans = {false, true})
+    void aListingHasAChangedKeyOrDoesNotReportItsEnd(boolean isOvertaken) throws Exception {
+        cluster.addTopic("prices", 1);
+        List.of("a", "a", "b", "c").forEach(key -> write(FIRST, key, "1"));
+        cluster.compact(FIRST);
+        var plan =
+                new SearchPlan(
+                        new ResumeToken(Map.of(FIRST, 0L)),
+                        Map.of(),
+                        new RecordFilter(List.of()),
+                        100,
+                        ENOUGH_BYTES,
+                        Isolation.COMMITTED,
+                        Map.of(FIRST, open(FIRST)));
+        var offsets = new Offsets(new ArrayList<>());
 
- try (Search listing = new Searches(cluster, KnownSchemas.NONE, new MemoryBudget(64 << 20, 0, 10, 1_000)).begin(plan)) {
-  write(FIRST, "b", "2");
-  if (isOvertaken) { cluster.compact(FIRST); }
-  Rejection failure = null;
-  while (!listing.isEnded()) { failure = listing.step(offsets); }
+        try (Search listing =
+                new Searches(cluster, KnownSchemas.NONE, new MemoryBudget(64 << 20, 0, 10, 1_000))
+                        .begin(plan)) {
+            write(FIRST, "b", "2");
+            if (isOvertaken) {
+                cluster.compact(FIRST);
+            }
+            Rejection failure = null;
+            while (!listing.isEnded()) {
+                failure = listing.step(offsets);
+            }
 
-  assertThat(offsets.found()).isEqualTo(isOvertaken ? List.of(1L, 3L) : List.of(1L, 2L, 3L));
-  assertThat(failure != null).isEqualTo(isOvertaken);
-  assertThat(listing.isAtEnd()).isEqualTo(!isOvertaken);
- }
-}
+            assertThat(offsets.found())
+                    .isEqualTo(isOvertaken ? List.of(1L, 3L) : List.of(1L, 2L, 3L));
+            assertThat(failure != null).isEqualTo(isOvertaken);
+            assertThat(listing.isAtEnd()).isEqualTo(!isOvertaken);
+        }
+    }
 
-private record Offsets(List<Long> found) implements MatchSink {
- @Override
- public void begin(TopicPartition partition, Map<TopicPartition, Long> positions) {}
+    private record Offsets(List<Long> found) implements MatchSink {
+        @Override
+        public void begin(TopicPartition partition, Map<TopicPartition, Long> positions) {}
 
- @Override
- public boolean add(BatchReader record) { return found.add(record.offset()); }
-}
+        @Override
+        public boolean add(BatchReader record) {
+            return found.add(record.offset());
+        }
+    }
 
-@Test
+    @Test
     void aTableIncludesEverythingWrittenBeforeTheRequest() {
         cluster.addTopic("prices", 2);
         for (int i = 0; i < 50; i++) {

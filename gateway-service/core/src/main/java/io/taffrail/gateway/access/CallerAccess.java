@@ -195,11 +195,13 @@ public final class CallerAccess {
     }
 
     /** Whether a token names the group, and its creator may currently read it. */
-boolean hasTokenFor(String group) {
-  return now() instanceof ScopedAccess(Access creator, TokenScope scope) && group.equals(scope.group()) && creator.allows(Operation.READ, ResourceKind.GROUP, group);
-}
+    boolean hasTokenFor(String group) {
+        return now() instanceof ScopedAccess(Access creator, TokenScope scope)
+                && group.equals(scope.group())
+                && creator.allows(Operation.READ, ResourceKind.GROUP, group);
+    }
 
-/** Repeats the checks with which a request began, once its body has arrived. */
+    /** Repeats the checks with which a request began, once its body has arrived. */
     public @Nullable Rejection recheck() {
         for (Permission each : used) {
             if (!now().allows(each.operation(), each.kind(), each.name())) {

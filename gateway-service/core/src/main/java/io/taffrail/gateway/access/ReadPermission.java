@@ -18,17 +18,30 @@ public final class ReadPermission {
     private final List<String> topics;
     private final @Nullable String group;
     private final boolean isSubscriber;
-private volatile @Nullable Access allowedBy;
+    private volatile @Nullable Access allowedBy;
 
     /**
      * @param group the group whose offsets are read and committed; null for a reader without one
      */
-    public ReadPermission(CallerAccess caller, List<String> topics, @Nullable String group) { this(caller, topics, group, false); }
+    public ReadPermission(CallerAccess caller, List<String> topics, @Nullable String group) {
+        this(caller, topics, group, false);
+    }
 
-/** For a stream or a WebSocket, which can join the group of a browser token. Queues and REST consumers cannot, because they do not filter by the token's key. */
-public static ReadPermission ofSubscriber(CallerAccess caller, List<String> topics, @Nullable String group) { return new ReadPermission(caller, topics, group, true); }
+    /**
+     * For a stream or a WebSocket, which can join the group of a browser token. Queues and REST
+     * consumers cannot, because they do not filter by the token's key.
+     */
+    public static ReadPermission ofSubscriber(
+            CallerAccess caller, List<String> topics, @Nullable String group) {
+        return new ReadPermission(caller, topics, group, true);
+    }
 
-private ReadPermission(CallerAccess caller, List<String> topics, @Nullable String group, boolean isSubscriber) { this.isSubscriber = isSubscriber;
+    private ReadPermission(
+            CallerAccess caller,
+            List<String> topics,
+            @Nullable String group,
+            boolean isSubscriber) {
+        this.isSubscriber = isSubscriber;
         this.caller = caller;
         this.topics = List.copyOf(topics);
         this.group = group;

@@ -23,7 +23,8 @@ public record TokenScope(
         Set<Operation> operations,
         @Nullable String key,
         boolean isPrefix,
-        int recordsPerS, @Nullable String group) {
+        int recordsPerS,
+        @Nullable String group) {
 
     public TokenScope {
         operations = Set.copyOf(operations);
@@ -53,6 +54,7 @@ public record TokenScope(
         return topic.equals(other.topic)
                 && operations.equals(other.operations)
                 && Objects.equals(key, other.key)
-                && Objects.equals(group, other.group) && isPrefix == other.isPrefix;
+                && Objects.equals(group, other.group)
+                && isPrefix == other.isPrefix;
     }
 }

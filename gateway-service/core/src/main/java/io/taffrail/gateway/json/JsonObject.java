@@ -1,8 +1,8 @@
 package io.taffrail.gateway.json;
 
-import java.util.Set;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ public final class JsonObject {
     private int at;
     private String name = "";
     private int nameStart;
-private int valueStart;
+    private int valueStart;
     private int valueEnd;
 
     /** A cursor before the first field of the object that starts at {@code from}. */
@@ -33,25 +33,26 @@ private int valueStart;
     }
 
     /**
- * The text of an object without some fields, as its serializer would have written it: the spaces of the other fields stay.
- */
-public static byte[] without(Set<String> names, byte[] bytes, int from, int to) {
-  var fields = new JsonObject(bytes, from, to);
-  int firstName = JsonScanner.skipSpace(bytes, fields.at, to);
-  var out = new JsonBytes(to - from).raw(bytes, from, firstName - from);
-  boolean isFirst = true;
-  int end = firstName;
-  for (; fields.next(); end = fields.valueEnd) {
-    if (!names.contains(fields.name)) {
-      int start = isFirst ? fields.nameStart : end;
-      out.raw(bytes, start, fields.valueEnd - start);
-      isFirst = false;
+     * The text of an object without some fields, as its serializer would have written it: the
+     * spaces of the other fields stay.
+     */
+    public static byte[] without(Set<String> names, byte[] bytes, int from, int to) {
+        var fields = new JsonObject(bytes, from, to);
+        int firstName = JsonScanner.skipSpace(bytes, fields.at, to);
+        var out = new JsonBytes(to - from).raw(bytes, from, firstName - from);
+        boolean isFirst = true;
+        int end = firstName;
+        for (; fields.next(); end = fields.valueEnd) {
+            if (!names.contains(fields.name)) {
+                int start = isFirst ? fields.nameStart : end;
+                out.raw(bytes, start, fields.valueEnd - start);
+                isFirst = false;
+            }
+        }
+        return out.raw(bytes, end, to - end).toByteArray();
     }
-  }
-  return out.raw(bytes, end, to - end).toByteArray();
-}
 
-/** Moves to the next field; false after the last. */
+    /** Moves to the next field; false after the last. */
     public boolean next() {
         at = JsonScanner.skipSpace(bytes, at, to);
         if (bytes[at] == ',') {
@@ -61,7 +62,7 @@ public static byte[] without(Set<String> names, byte[] bytes, int from, int to) 
             return false;
         }
         nameStart = at;
-int nameEnd = JsonScanner.endOfValue(bytes, at, to);
+        int nameEnd = JsonScanner.endOfValue(bytes, at, to);
         name = unescape(bytes, at, nameEnd);
         int colon = JsonScanner.skipSpace(bytes, nameEnd, to);
         valueStart = JsonScanner.skipSpace(bytes, colon + 1, to);

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.keys;
 
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import io.taffrail.protocol.records.KeyHash;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Maps each key's hash to the offset of its latest record, in a hash table with linear probing. A
@@ -206,9 +206,13 @@ public final class KeyIndex {
     }
 
     /** The offsets of all keys, in any order. */
-public LongStream offsets() { return IntStream.iterate(0, at -> at < length(), at -> at + width).mapToLong(at -> slot(at + 2) - 1).filter(offset -> offset >= 0); }
+    public LongStream offsets() {
+        return IntStream.iterate(0, at -> at < length(), at -> at + width)
+                .mapToLong(at -> slot(at + 2) - 1)
+                .filter(offset -> offset >= 0);
+    }
 
-private void removeAt(int removed) {
+    private void removeAt(int removed) {
         int gap = removed;
         size--;
         for (int at = after(gap); slot(at + 2) != 0; at = after(at)) {

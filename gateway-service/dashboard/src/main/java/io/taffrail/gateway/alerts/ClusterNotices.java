@@ -30,7 +30,8 @@ public final class ClusterNotices {
                     "inbound_unverified",
                     "webhook_blocked",
                     "webhook_failing",
-                    "upload_abandoned", "lines_rejected");
+                    "upload_abandoned",
+                    "lines_rejected");
 
     /** It is not one of {@link #TYPES}, which count as failed deliveries. */
     public static final String UNREAD_AT_RISK = "unread_at_risk";

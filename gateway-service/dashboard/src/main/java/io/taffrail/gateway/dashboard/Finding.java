@@ -53,7 +53,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         WEBHOOK_BLOCKED("warn"),
         WEBHOOK_FAILING("warn"),
         UPLOAD_ABANDONED("warn"),
-LINES_REJECTED("warn"),
+        LINES_REJECTED("warn"),
         SCHEDULE_FULL("warn"),
         SCHEDULE_LATE("warn"),
         SCHEDULE_FAILED("warn"),

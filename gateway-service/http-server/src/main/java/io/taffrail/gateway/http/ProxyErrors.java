@@ -21,7 +21,7 @@ public final class ProxyErrors {
     /** The paths below those prefixes that are not part of the proxy APIs. */
     private static final Pattern NATIVE_API_PATHS =
             Pattern.compile(
-                    "/topics/[^/]*/(records|partitions/[^/]*/records(/[^/]*)?|table(/[^/]*)?|(queues|webhooks|inbound|scheduled)(/.*)?|sse|ws|produce)/?");
+                    "/topics/[^/]*/(records|partitions/[^/]*/records(/[^/]*)?|table(/[^/]*)?|(queues|webhooks|inbound|scheduled)(/.*)?|sse|ack|ws|produce)/?");
 
     private static final String EVENT_STREAM = "text/event-stream";
 

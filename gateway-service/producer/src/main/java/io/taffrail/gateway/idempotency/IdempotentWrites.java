@@ -1,6 +1,5 @@
 package io.taffrail.gateway.idempotency;
 
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterAdmin;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
@@ -12,6 +11,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.KeyedOutcome;
@@ -73,9 +73,17 @@ public final class IdempotentWrites {
      */
     public CompletableFuture<CallResult<Written>> write(IdempotencyKey key, AtomicWrite write) {
         short level = metadata.image().featureLevel(RulesLevels.FEATURE);
-if (!write.members().isEmpty() && level < RulesLevels.KEYED_MEMBERS) { return CompletableFuture.completedFuture(CallResult.failure(ErrorCode.UNSUPPORTED_VERSION,
-"an idempotency key with a member's offsets requires %s level %d, but the cluster is at level %d: omit the key, or run taffrail cluster finalize-upgrade".formatted(RulesLevels.FEATURE, RulesLevels.KEYED_MEMBERS, level))); }
-return send(new Sending(key, WriteCodec.toBytes(write)));
+        if (!write.members().isEmpty() && level < RulesLevels.KEYED_MEMBERS) {
+            return CompletableFuture.completedFuture(
+                    CallResult.failure(
+                            ErrorCode.UNSUPPORTED_VERSION,
+                            "an idempotency key with a member's offsets requires %s level %d, but the cluster is at level %d: omit the key, or run taffrail cluster finalize-upgrade"
+                                    .formatted(
+                                            RulesLevels.FEATURE,
+                                            RulesLevels.KEYED_MEMBERS,
+                                            level)));
+        }
+        return send(new Sending(key, WriteCodec.toBytes(write)));
     }
 
     /** The result of an earlier request with the key, if there was one. Writes nothing. */

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes an {@link AtomicWrite} for forwarding between gateways: the topics; the records, each
- * with its topic's index, partition, timestamp, key, value and headers; the offsets by group; and the committing members, if any.
+ * with its topic's index, partition, timestamp, key, value and headers; the offsets by group; and
+ * the committing members, if any.
  */
 final class WriteCodec {
 
@@ -59,8 +60,16 @@ final class WriteCodec {
                                 out.number(offset.getValue());
                             });
                 });
-        if (!write.members().isEmpty()) { out.list(write.members().values(), member -> { out.text(member.group()); out.text(member.memberId()); out.number(member.memberEpoch()); }); }
-return out.toBytes();
+        if (!write.members().isEmpty()) {
+            out.list(
+                    write.members().values(),
+                    member -> {
+                        out.text(member.group());
+                        out.text(member.memberId());
+                        out.number(member.memberEpoch());
+                    });
+        }
+        return out.toBytes();
     }
 
     private static void bytes(FieldWriter out, byte @Nullable [] bytes) {
@@ -81,8 +90,12 @@ return out.toBytes();
         Map<String, Map<TopicPartition, Long>> nextOffsets = new HashMap<>();
         in.list(() -> nextOffsets.put(in.text(), offsets(in)));
         Map<String, Committer> members = new HashMap<>();
-if (in.hasMore()) { in.list(() -> new Committer(in.text(), in.text(), in.integer())).forEach(member -> members.put(member.group(), member)); }
-in.end(); return new AtomicWrite(records, nextOffsets, members);
+        if (in.hasMore()) {
+            in.list(() -> new Committer(in.text(), in.text(), in.integer()))
+                    .forEach(member -> members.put(member.group(), member));
+        }
+        in.end();
+        return new AtomicWrite(records, nextOffsets, members);
     }
 
     private static NewRecord record(FieldReader in) {

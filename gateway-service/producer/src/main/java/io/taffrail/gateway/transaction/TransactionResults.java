@@ -15,11 +15,18 @@ public final class TransactionResults {
      *
      * @param records as they were requested, with their delays
      */
-    public static void append(JsonBytes out, List<TopicRecord> records, RecordPositions positions, boolean withTopics) {
+    public static void append(
+            JsonBytes out,
+            List<TopicRecord> records,
+            RecordPositions positions,
+            boolean withTopics) {
         out.ascii("\"results\":[");
         var time = new IsoTime();
         for (int i = 0; i < positions.count(); i++) {
-            out.ascii(i == 0 ? "{" : ",{"); if (withTopics) { out.ascii("\"topic\":").string(records.get(i).topic()).raw((byte) ','); }
+            out.ascii(i == 0 ? "{" : ",{");
+            if (withTopics) {
+                out.ascii("\"topic\":").string(records.get(i).topic()).raw((byte) ',');
+            }
             if (records.get(i).record().delay() instanceof Delay delay) {
                 delay.acceptedAt(positions.timestampMs(i)).appendResult(out, time);
                 out.raw((byte) '}');

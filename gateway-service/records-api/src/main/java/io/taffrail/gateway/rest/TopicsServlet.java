@@ -1,6 +1,5 @@
 package io.taffrail.gateway.rest;
 
-import io.taffrail.gateway.rest.read.AckEndpoint;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.taffrail.gateway.body.BodyReader;
@@ -13,6 +12,7 @@ import io.taffrail.gateway.produce.ConditionalProducer;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.connection.HttpStreams;
 import io.taffrail.gateway.rest.queue.QueueEndpoint;
+import io.taffrail.gateway.rest.read.AckEndpoint;
 import io.taffrail.gateway.rest.read.ReadEndpoint;
 import io.taffrail.gateway.rest.read.SearchEndpoint;
 import io.taffrail.gateway.rest.read.SearchStream;
@@ -49,7 +49,8 @@ public final class TopicsServlet extends RouteServlet {
             ClusterHistory history,
             GroupServices groups,
             QueueServices queues,
-            WebhookEndpoint webhooks, AckEndpoint acks,
+            WebhookEndpoint webhooks,
+            AckEndpoint acks,
             QueueEndpoint.WorkerSockets sockets,
             HttpStreams streams,
             Clock clock,
@@ -78,7 +79,8 @@ public final class TopicsServlet extends RouteServlet {
                                 clock),
                         streams);
         var read =
-                new ReadEndpoint(subscriptions, groups, streams, bodies.memory(), searches, acks, clock);
+                new ReadEndpoint(
+                        subscriptions, groups, streams, bodies.memory(), searches, acks, clock);
         var tableReader = new TableReader(tables, reader, schemas, Scheduler.SYSTEM);
         var tableReads =
                 new TableEndpoint(
@@ -113,7 +115,7 @@ public final class TopicsServlet extends RouteServlet {
         on("records.read", (call, path) -> read.records(call, path.topic()));
         on("records.events", (call, path) -> read.events(call, path.topic()));
         on("records.ack", (call, _) -> acks.post(call));
-on("table.list", (call, path) -> tableReads.list(call, path.topic()));
+        on("table.list", (call, path) -> tableReads.list(call, path.topic()));
         on("table.get", (call, path) -> tableReads.record(call, path.topic(), path.get("key")));
         on("table.put", (call, path) -> tableWrites.put(call, path.topic(), path.get("key")));
         on("table.delete", (call, path) -> tableWrites.delete(call, path.topic(), path.get("key")));

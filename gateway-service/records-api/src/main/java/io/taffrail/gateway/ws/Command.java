@@ -1,6 +1,5 @@
 package io.taffrail.gateway.ws;
 
-import io.taffrail.gateway.rest.write.FrameKey;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.TopicPartition;
@@ -10,6 +9,7 @@ import io.taffrail.gateway.consume.ReaderStart;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.queue.Settlement;
+import io.taffrail.gateway.rest.write.FrameKey;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
@@ -63,7 +63,12 @@ sealed interface Command {
 
     record Unsubscribe(String id) implements Command {}
 
-    record Produce(String id, String topic, ProduceAcks acks, List<NewRecord> records, @Nullable FrameKey key)
+    record Produce(
+            String id,
+            String topic,
+            ProduceAcks acks,
+            List<NewRecord> records,
+            @Nullable FrameKey key)
             implements Command {}
 
     /** Atomically writes records to any topics and commits group offsets. */

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.ws;
 
-import io.taffrail.gateway.rest.write.FrameKey;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.clusterclient.Isolation;
@@ -13,6 +12,7 @@ import io.taffrail.gateway.json.JsonFields;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordEnvelope;
+import io.taffrail.gateway.rest.write.FrameKey;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
@@ -122,8 +122,7 @@ final class CommandParser {
                 case "resume" -> new Command.Resume(id);
                 case "unsubscribe" -> new Command.Unsubscribe(id);
                 case "produce" -> produce(id, fields, bytes, nowMs);
-                case "transaction" ->
-                        transaction(id, fields, bytes, from, to, nowMs);
+                case "transaction" -> transaction(id, fields, bytes, from, to, nowMs);
                 case "lag" -> {
                     String group = fields.text("group", "");
                     yield new Command.WatchLag(id, group.isEmpty() ? null : group);
@@ -171,7 +170,8 @@ final class CommandParser {
         }
         var options =
                 new SubscribeOptions(
-                        ReadPermission.ofSubscriber(caller, topics, group == null ? null : group.group()),
+                        ReadPermission.ofSubscriber(
+                                caller, topics, group == null ? null : group.group()),
                         partitions,
                         from(fields, group, nowMs),
                         encoding(fields),
@@ -250,15 +250,30 @@ final class CommandParser {
                         "record " + records.size() + ": " + e.getMessage(), e);
             }
         }
-        ProduceAcks acks = fields.option("acks", ProduceAcks.ALL, ProduceAcks::parse, "all, 1 or 0");
-JsonObject key = fields.get(FrameKey.FIELD);
-return new Command.Produce(id, topic, acks, records, key == null ? null : FrameKey.ofRecords(key, topic, acks, array.raw())); }
+        ProduceAcks acks =
+                fields.option("acks", ProduceAcks.ALL, ProduceAcks::parse, "all, 1 or 0");
+        JsonObject key = fields.get(FrameKey.FIELD);
+        return new Command.Produce(
+                id,
+                topic,
+                acks,
+                records,
+                key == null ? null : FrameKey.ofRecords(key, topic, acks, array.raw()));
+    }
 
-private static Command transaction(String id, JsonFields fields, byte[] bytes, int from, int to, long nowMs) {
- JsonObject key = fields.get(FrameKey.FIELD);
- return new Command.Transact(id, TransactionReader.read(bytes, fields.get("records"), fields.get("offsets"), nowMs),
-  key == null ? null : FrameKey.ofTransaction(key, JsonObject.without(Set.of("type", "id", FrameKey.FIELD), bytes, from, to)));
-}
+    private static Command transaction(
+            String id, JsonFields fields, byte[] bytes, int from, int to, long nowMs) {
+        JsonObject key = fields.get(FrameKey.FIELD);
+        return new Command.Transact(
+                id,
+                TransactionReader.read(bytes, fields.get("records"), fields.get("offsets"), nowMs),
+                key == null
+                        ? null
+                        : FrameKey.ofTransaction(
+                                key,
+                                JsonObject.without(
+                                        Set.of("type", "id", FrameKey.FIELD), bytes, from, to)));
+    }
 
     /** {@code "offsets":[{"topic":"t","partition":0,"offset":42}]}. */
     private static Map<TopicPartition, Long> acknowledged(JsonFields fields, byte[] bytes) {

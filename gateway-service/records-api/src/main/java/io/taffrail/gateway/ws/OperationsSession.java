@@ -48,7 +48,7 @@ final class OperationsSession implements Session {
     private final SocketProducer producer;
     private final NoticeQueue notices;
     private final SubscriptionNumbers numbers = new SubscriptionNumbers();
-    
+
     private @Nullable CallResult<ReaderStart> firstStart;
 
     /**
@@ -324,8 +324,6 @@ final class OperationsSession implements Session {
                 })
                 .whenComplete((_, _) -> countPending(-1));
     }
-
-    
 
     private boolean isUsed(int number) {
         return running.values().stream().anyMatch(entry -> entry.number() == number);

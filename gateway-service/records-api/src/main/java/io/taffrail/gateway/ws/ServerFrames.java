@@ -1,17 +1,16 @@
 package io.taffrail.gateway.ws;
 
-import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
-import io.taffrail.gateway.rest.read.PartitionList;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.Delay;
 import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.rest.read.PartitionList;
 import io.taffrail.gateway.stream.ReadWindow;
 import io.taffrail.gateway.stream.Subscription;
-import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TopicRecord;
 import io.taffrail.gateway.transaction.TransactionResults;
 import io.taffrail.kernel.fault.Rejection;
@@ -157,8 +156,9 @@ final class ServerFrames {
     }
 
     /** The response to a transaction, or to a produce frame with an idempotency key. */
-static JsonBytes written(String type, String id, List<TopicRecord> records, Written written) { JsonBytes out = begin(type, id).ascii(written.isRepeated() ? ",\"replayed\":true," : ",");
-TransactionResults.append(out, records, written.places(), type.equals("committed"));
+    static JsonBytes written(String type, String id, List<TopicRecord> records, Written written) {
+        JsonBytes out = begin(type, id).ascii(written.isRepeated() ? ",\"replayed\":true," : ",");
+        TransactionResults.append(out, records, written.places(), type.equals("committed"));
         return out.raw((byte) '}');
     }
 

@@ -1,13 +1,12 @@
 package io.taffrail.gateway.ws;
 
-import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.GroupSubscription;
+import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.transaction.AtomicWrite;
-
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -61,15 +60,27 @@ final class SocketTransactions {
     /**
      * A transaction that was queued behind a failed one fails too, because it would commit offsets
      * past the failed transaction's records.
- *
- * @param onFenced gives the result if the member may not commit the offsets, which an earlier attempt may have done
- */
+     *
+     * @param onFenced gives the result if the member may not commit the offsets, which an earlier
+     *     attempt may have done
+     */
     CompletableFuture<CallResult<Written>> write(
             AtomicWrite write,
-            Function<AtomicWrite, CompletableFuture<CallResult<Written>>> pool, Function<Rejection, CompletableFuture<CallResult<Written>>> onFenced) { Set<TopicPartition> read = new HashSet<>();
+            Function<AtomicWrite, CompletableFuture<CallResult<Written>>> pool,
+            Function<Rejection, CompletableFuture<CallResult<Written>>> onFenced) {
+        Set<TopicPartition> read = new HashSet<>();
         write.nextOffsets().values().forEach(offsets -> read.addAll(offsets.keySet()));
         var fenced = fenced(write, pool);
-        return inOrder(read, () -> fenced.apply(write).thenCompose(result -> result instanceof CallResult.Failure<Written>(Rejection why) && why.reason() == ErrorCode.ILLEGAL_GENERATION ? onFenced.apply(why) : CompletableFuture.completedFuture(result)));
+        return inOrder(
+                read,
+                () ->
+                        fenced.apply(write)
+                                .thenCompose(result ->
+                                        result instanceof CallResult.Failure<Written>(Rejection why)
+                                                        && why.reason()
+                                                                == ErrorCode.ILLEGAL_GENERATION
+                                                ? onFenced.apply(why)
+                                                : CompletableFuture.completedFuture(result)));
     }
 
     /** Blocks the socket's input while too many acknowledgements wait for their commits. */
@@ -121,8 +132,7 @@ final class SocketTransactions {
     }
 
     private Function<AtomicWrite, CompletableFuture<CallResult<Written>>> fenced(
-            AtomicWrite write,
-            Function<AtomicWrite, CompletableFuture<CallResult<Written>>> pool) {
+            AtomicWrite write, Function<AtomicWrite, CompletableFuture<CallResult<Written>>> pool) {
         var next = pool;
         for (var entry : write.nextOffsets().entrySet()) {
             Map<TopicPartition, Long> offsets = entry.getValue();

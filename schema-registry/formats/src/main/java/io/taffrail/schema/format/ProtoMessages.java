@@ -44,8 +44,10 @@ final class ProtoMessages {
 
     /** The type of an object that specifies none: the first type that has all its fields. */
     Descriptor byFields(Collection<String> names) {
-        if (roots.size() == 1) { return roots.getFirst(); }
-for (Descriptor type : roots) {
+        if (roots.size() == 1) {
+            return roots.getFirst();
+        }
+        for (Descriptor type : roots) {
             if (names.stream().allMatch(name -> ProtoReader.field(type, name) != null)) {
                 return type;
             }

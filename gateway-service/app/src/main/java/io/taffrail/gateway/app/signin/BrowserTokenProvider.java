@@ -24,7 +24,7 @@ final class BrowserTokenProvider implements AuthenticationProvider {
     private static final String KEY = "key";
     private static final String KEY_PREFIX = "key_prefix";
     private static final String GROUP = "consumer_group";
-private static final String RATE = "records_per_s";
+    private static final String RATE = "records_per_s";
 
     private final GatewayTokenSigner tokens;
 
@@ -50,8 +50,10 @@ private static final String RATE = "records_per_s";
                                             .map(Enum::name)
                                             .collect(Collectors.joining(" ")))
                             .claim(RATE, Integer.toString(scope.recordsPerS()));
-                    if (scope.group() != null) { claims.claim(GROUP, scope.group()); }
-if (scope.key() != null) {
+                    if (scope.group() != null) {
+                        claims.claim(GROUP, scope.group());
+                    }
+                    if (scope.key() != null) {
                         claims.claim(scope.isPrefix() ? KEY_PREFIX : KEY, scope.key());
                     }
                 });
@@ -79,7 +81,8 @@ if (scope.key() != null) {
                         .collect(Collectors.toSet()),
                 prefix == null ? verified.textOrNull(KEY) : prefix,
                 prefix != null,
-                Integer.parseInt(verified.text(RATE)), verified.textOrNull(GROUP));
+                Integer.parseInt(verified.text(RATE)),
+                verified.textOrNull(GROUP));
     }
 
     @Override

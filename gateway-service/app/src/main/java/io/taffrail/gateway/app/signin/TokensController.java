@@ -1,6 +1,7 @@
 package io.taffrail.gateway.app.signin;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.access.CallerAccess;
@@ -51,7 +52,7 @@ public final class TokensController {
      *     absent
      * @param recordsPerS how many records may be written per second
      * @param expiresIn the lifetime in seconds, up to a day; 900 by default
- * @param group the consumer group that the token may join
+     * @param group the consumer group that the token may join
      */
     public record TokenRequest(
             @Nullable String topic,
@@ -59,7 +60,8 @@ public final class TokensController {
             @Nullable String key,
             @JsonProperty("key_prefix") @Nullable String keyPrefix,
             @JsonProperty("records_per_s") @Nullable Integer recordsPerS,
-            @JsonProperty("expires_in") @Nullable Long expiresIn, @Nullable String group)
+            @JsonProperty("expires_in") @Nullable Long expiresIn,
+            @Nullable String group)
             implements StrictRequest {}
 
     /** The token and its expiry time. */
@@ -82,8 +84,10 @@ public final class TokensController {
                 throw new ProblemException(Problem.of(rejection));
             }
         }
-        if (scope.group() instanceof String group) { orProblem(creator.rejection(Operation.READ, ResourceKind.GROUP, group)); }
-long seconds = request.expiresIn() == null ? SECONDS_DEFAULT : request.expiresIn();
+        if (scope.group() instanceof String group) {
+            orProblem(creator.rejection(Operation.READ, ResourceKind.GROUP, group));
+        }
+        long seconds = request.expiresIn() == null ? SECONDS_DEFAULT : request.expiresIn();
         if (seconds < 1 || seconds > SECONDS_MAX) {
             throw invalid("expires_in " + seconds + " is outside the range 1 to " + SECONDS_MAX);
         }
@@ -127,8 +131,11 @@ long seconds = request.expiresIn() == null ? SECONDS_DEFAULT : request.expiresIn
             throw invalid(
                     "key_prefix is empty, which would match every key: omit it to allow all keys");
         }
-        if (request.group() instanceof String group && (group.isEmpty() || !operations.contains(Operation.READ))) { throw invalid("group needs a name and the operation READ: add them, or omit it"); }
-int rate = request.recordsPerS() == null ? 0 : request.recordsPerS();
+        if (request.group() instanceof String group
+                && (group.isEmpty() || !operations.contains(Operation.READ))) {
+            throw invalid("group needs a name and the operation READ: add them, or omit it");
+        }
+        int rate = request.recordsPerS() == null ? 0 : request.recordsPerS();
         if (rate < 0) {
             throw invalid("records_per_s " + rate + " is negative");
         }
@@ -138,7 +145,9 @@ int rate = request.recordsPerS() == null ? 0 : request.recordsPerS();
                 operations,
                 request.key() == null ? request.keyPrefix() : request.key(),
                 request.keyPrefix() != null,
-                rate, request.group()); }
+                rate,
+                request.group());
+    }
 
     private static ProblemException invalid(String detail) {
         return new ProblemException(Problem.badRequest(detail));

@@ -78,23 +78,24 @@ class BrowserTokenProviderTest {
     }
 
     @Test
-void itJoinsOnlyItsOwnGroupAndOnlyAsASubscriber() throws Exception {
- String wanted = "{\"topic\":\"carts\",\"key\":\"c2\",\"group\":\"inbox\"}";
- assertThat(ask(wanted).statusCode()).isEqualTo(403);
- secured.allow("shop", Operation.READ, ResourceKind.GROUP, "*");
- String token = token(wanted);
- String stream = "/topics/carts/sse?from=earliest&limit=1&group=";
+    void itJoinsOnlyItsOwnGroupAndOnlyAsASubscriber() throws Exception {
+        String wanted = "{\"topic\":\"carts\",\"key\":\"c2\",\"group\":\"inbox\"}";
+        assertThat(ask(wanted).statusCode()).isEqualTo(403);
+        secured.allow("shop", Operation.READ, ResourceKind.GROUP, "*");
+        String token = token(wanted);
+        String stream = "/topics/carts/sse?from=earliest&limit=1&group=";
 
- assertThat(send(token, "GET", stream + "inbox", "").body()).contains("of c2");
- assertThat(send(token, "GET", stream + "other", "").statusCode()).isEqualTo(403);
- assertThat(send(token, "POST", "/consumers/inbox", "{}").statusCode()).isEqualTo(403);
- assertThat(send(token, "POST", "/topics/carts/queues/inbox/receive", "").statusCode()).isEqualTo(403);
+        assertThat(send(token, "GET", stream + "inbox", "").body()).contains("of c2");
+        assertThat(send(token, "GET", stream + "other", "").statusCode()).isEqualTo(403);
+        assertThat(send(token, "POST", "/consumers/inbox", "{}").statusCode()).isEqualTo(403);
+        assertThat(send(token, "POST", "/topics/carts/queues/inbox/receive", "").statusCode())
+                .isEqualTo(403);
 
- secured.withdraw("shop", Operation.READ, ResourceKind.GROUP, "*");
- assertThat(send(token, "GET", stream + "inbox", "").statusCode()).isEqualTo(403);
-}
+        secured.withdraw("shop", Operation.READ, ResourceKind.GROUP, "*");
+        assertThat(send(token, "GET", stream + "inbox", "").statusCode()).isEqualTo(403);
+    }
 
-@Test
+    @Test
     void itShowsOnlyTheRecordsOfItsKey() throws Exception {
         String records = send(ofCustomer(), "GET", RECORDS + "?from=earliest", "").body();
 

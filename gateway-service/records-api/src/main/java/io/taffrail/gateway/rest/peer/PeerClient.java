@@ -194,13 +194,25 @@ public final class PeerClient implements AutoCloseable {
     public boolean relay(
             HttpCall call, ToIntFunction<MetadataImage> owner, Duration timeout, String role)
             throws IOException, InterruptedException {
-        return relay(call, BodyPublishers.noBody(), call.method().equals("GET"), owner, timeout, role); }
+        return relay(
+                call, BodyPublishers.noBody(), call.method().equals("GET"), owner, timeout, role);
+    }
 
-/** The same for a request to a particular gateway, which is safe to repeat. */
-public boolean relayIdempotent(HttpCall call, byte[] body, int gateway, Duration timeout, String role) throws IOException, InterruptedException {
- return relay(call, BodyPublishers.ofByteArray(body), true, _ -> gateway, timeout, role); }
+    /** The same for a request to a particular gateway, which is safe to repeat. */
+    public boolean relayIdempotent(
+            HttpCall call, byte[] body, int gateway, Duration timeout, String role)
+            throws IOException, InterruptedException {
+        return relay(call, BodyPublishers.ofByteArray(body), true, _ -> gateway, timeout, role);
+    }
 
-private boolean relay(HttpCall call, HttpRequest.BodyPublisher body, boolean isIdempotent, ToIntFunction<MetadataImage> owner, Duration timeout, String role) throws IOException, InterruptedException {
+    private boolean relay(
+            HttpCall call,
+            HttpRequest.BodyPublisher body,
+            boolean isIdempotent,
+            ToIntFunction<MetadataImage> owner,
+            Duration timeout,
+            String role)
+            throws IOException, InterruptedException {
         String query = call.request().getQueryString();
         String target = call.path() + (query == null ? "" : "?" + query);
         while (true) {
@@ -211,9 +223,7 @@ private boolean relay(HttpCall call, HttpRequest.BodyPublisher body, boolean isI
             }
             var duty = new Duty(peer.id(), now -> owner.applyAsInt(now) == peer.id());
             HttpRequest request =
-                    request(call, peer, target, timeout)
-                            .method(call.method(), body)
-                            .build();
+                    request(call, peer, target, timeout).method(call.method(), body).build();
             HttpResponse<byte[]> response;
             try {
                 // Only the gateway that has received a change can report its outcome.

@@ -304,7 +304,12 @@ public final class QueueAdministration {
 
     private Plan deletionPlan(HttpCall call, TopicImage topic, String group) {
         return new Plan("delete_queue", List.of(target(topic, group)))
-                .withEffects(() -> { var effects = new ArrayList<>(deletion(call, "queue " + group, topic.name(), group)); effects.add(Effect.QUEUE_RECREATED); return effects; });
+                .withEffects(() -> {
+                    var effects =
+                            new ArrayList<>(deletion(call, "queue " + group, topic.name(), group));
+                    effects.add(Effect.QUEUE_RECREATED);
+                    return effects;
+                });
     }
 
     public List<Effect> deletion(HttpCall call, String reader, String topic, String group) {

@@ -1,37 +1,43 @@
 package io.taffrail.gateway.rest.read;
 
-import java.util.Set;
-import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import io.taffrail.gateway.rest.read.Receipt.StreamId;
-import java.time.Duration;
-import io.taffrail.kernel.metadata.RulesLevels;
-import io.taffrail.gateway.rest.peer.PeerClient;
-import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.json.JsonFields;
-import io.taffrail.gateway.stream.Credit;
-import io.taffrail.gateway.consume.GroupOptions;
-import io.taffrail.gateway.body.BodyReader;
-import io.taffrail.gateway.body.Body;
-import java.io.IOException;
-import io.taffrail.gateway.memory.Spool;
-import io.taffrail.gateway.stream.SubscribeOptions;
-import io.taffrail.gateway.consume.GroupServices;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.consume.GroupOptions;
+import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.http.HttpCall;
-import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonFields;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.memory.Spool;
+import io.taffrail.gateway.rest.peer.PeerClient;
+import io.taffrail.gateway.rest.read.Receipt.StreamId;
+import io.taffrail.gateway.stream.Credit;
+import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.RulesLevels;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** {@code POST /topics/{t}/ack}: passes receipts to the streams that issued them, at any gateway. */
+/**
+ * {@code POST /topics/{t}/ack}: passes receipts to the streams that issued them, at any gateway.
+ */
 public final class AckEndpoint {
 
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Problem ENDED = Problem.of(new Rejection(ErrorCode.UNKNOWN_MEMBER_ID,
-        "the stream of a receipt has ended; the group delivers its uncommitted records again"));
+    private static final Problem ENDED =
+            Problem.of(
+                    new Rejection(
+                            ErrorCode.UNKNOWN_MEMBER_ID,
+                            "the stream of a receipt has ended; the group delivers its uncommitted records again"));
 
     private final int nodeId;
     private final GroupServices groups;
@@ -54,15 +60,26 @@ public final class AckEndpoint {
     ManualStream open(SubscribeOptions options, GroupOptions group, int window, Spool spool) {
         short level = groups.subscriptions().image().featureLevel(RulesLevels.FEATURE);
         if (level < RulesLevels.STREAM_RECEIPTS) {
-            throw new ProblemException(Problem.badRequest(
-                "ack=manual on an HTTP stream requires %s level %d, but the cluster is at level %d: run taffrail cluster finalize-upgrade, or use a WebSocket".formatted(RulesLevels.FEATURE, RulesLevels.STREAM_RECEIPTS, level)));
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "ack=manual on an HTTP stream requires %s level %d, but the cluster is at level %d: run taffrail cluster finalize-upgrade, or use a WebSocket"
+                                    .formatted(
+                                            RulesLevels.FEATURE,
+                                            RulesLevels.STREAM_RECEIPTS,
+                                            level)));
         }
-        return new ManualStream(groups, options, groups.resolveMember(options, group, new Credit(window, Credit.UNLIMITED)), spool,
-            new StreamId(nodeId, groups.ids().get().getLeastSignificantBits()), running);
+        return new ManualStream(
+                groups,
+                options,
+                groups.resolveMember(options, group, new Credit(window, Credit.UNLIMITED)),
+                spool,
+                new StreamId(nodeId, groups.ids().get().getLeastSignificantBits()),
+                running);
     }
 
     /**
-     * After a reconnection, a request has the receipts of two streams. Only the newest can still be open, so the others are rejected like revoked partitions.
+     * After a reconnection, a request has the receipts of two streams. Only the newest can still be
+     * open, so the others are rejected like revoked partitions.
      */
     public void post(HttpCall call) throws IOException, InterruptedException {
         try (Body body = bodies.readControl(call.request())) {
@@ -72,7 +89,8 @@ public final class AckEndpoint {
                 return;
             }
             StreamId newest = receipts.getLast().stream();
-            if (!peers.relayIdempotent(call, body.bytes(), newest.gateway(), PEER_TIMEOUT, "it serves the stream")) {
+            if (!peers.relayIdempotent(
+                    call, body.bytes(), newest.gateway(), PEER_TIMEOUT, "it serves the stream")) {
                 acknowledge(call, newest, receipts);
             }
         }
@@ -87,19 +105,26 @@ public final class AckEndpoint {
         List<Receipt> own = receipts.stream().filter(each -> each.stream().equals(id)).toList();
         orProblem(stream.acknowledge(own).join());
         if (own.size() < receipts.size()) {
-            orProblem(new Rejection(ErrorCode.UNKNOWN_MEMBER_ID,
-                "%d receipts are not from the stream of the last one, and were not committed: send one request for each stream".formatted(receipts.size() - own.size())));
+            orProblem(
+                    new Rejection(
+                            ErrorCode.UNKNOWN_MEMBER_ID,
+                            "%d receipts are not from the stream of the last one, and were not committed: send one request for each stream"
+                                    .formatted(receipts.size() - own.size())));
         }
         call.empty(204);
     }
 
     private static List<Receipt> parse(byte[] body) {
         try {
-            List<String> texts = JsonObject.isObject(body, 0, body.length)
-                ? JsonFields.of(new JsonObject(body, 0, body.length)).only("an acknowledgement", Set.of("receipts")).texts("receipts", "an array of strings")
-                : null;
+            List<String> texts =
+                    JsonObject.isObject(body, 0, body.length)
+                            ? JsonFields.of(new JsonObject(body, 0, body.length))
+                                    .only("an acknowledgement", Set.of("receipts"))
+                                    .texts("receipts", "an array of strings")
+                            : null;
             if (texts == null) {
-                throw new IllegalArgumentException("the body has no receipts: send {\"receipts\":[\"..\"]}");
+                throw new IllegalArgumentException(
+                        "the body has no receipts: send {\"receipts\":[\"..\"]}");
             }
             return texts.stream().map(Receipt::parse).toList();
         } catch (IllegalArgumentException e) {

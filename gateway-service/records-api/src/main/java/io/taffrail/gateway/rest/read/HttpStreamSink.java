@@ -1,10 +1,7 @@
 package io.taffrail.gateway.rest.read;
 
-import io.taffrail.gateway.consume.ReceiptWindow;
-import java.util.Set;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.consume.ReceiptWindow;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.memory.Spool;
@@ -17,6 +14,9 @@ import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a subscription's records in an HTTP response, as NDJSON or server-sent events. Records are
@@ -38,17 +38,19 @@ final class HttpStreamSink implements RecordSink {
     private final OutputStream out;
     private final Spool.Queue spooled;
     private final boolean isEvents;
-private final @Nullable Receipts receipts;
+    private final @Nullable Receipts receipts;
     private JsonBytes waiting = new JsonBytes(IDLE_WAITING_BYTES);
     private int idleSeconds;
 
     /** What a stream with {@code ack=manual} needs to give each record a receipt. */
-record Receipts(Receipt.StreamId stream, List<String> topics, ReceiptWindow window) {}
+    record Receipts(Receipt.StreamId stream, List<String> topics, ReceiptWindow window) {}
 
-/**
- * @param receipts if present, events have no ids, because the group's offsets are the only position
- */
-HttpStreamSink(OutputStream out, boolean isEvents, Spool spool, @Nullable Receipts receipts) { this.receipts = receipts;
+    /**
+     * @param receipts if present, events have no ids, because the group's offsets are the only
+     *     position
+     */
+    HttpStreamSink(OutputStream out, boolean isEvents, Spool spool, @Nullable Receipts receipts) {
+        this.receipts = receipts;
         this.spooled = spool.newQueue();
         this.out = out;
         this.isEvents = isEvents;
@@ -75,8 +77,11 @@ HttpStreamSink(OutputStream out, boolean isEvents, Spool spool, @Nullable Receip
             return from;
         }
         idleSeconds = 0;
-        if (receipts != null) { addWithReceipts(receipts, chunk, records, from, to); return to; }
-if (!isEvents) {
+        if (receipts != null) {
+            addWithReceipts(receipts, chunk, records, from, to);
+            return to;
+        }
+        if (!isEvents) {
             add(records.bytes(), records.start(from), records.length(from, to));
             return to;
         }
@@ -96,23 +101,32 @@ if (!isEvents) {
     }
 
     /** Inserts the field before the closing brace of each record, whose bytes all streams share. */
-private void addWithReceipts(Receipts of, FetchedChunk chunk, EncodedRecords records, int from, int to) throws IOException {
-    TopicPartition partition = chunk.partition();
-    String prefix = Receipt.prefix(of.stream(), of.topics().indexOf(partition.topic()), partition.partition());
-    String end = objectEnd();
-    for (int i = from; i < to; i++) {
-        add(records.bytes(), records.start(i), records.length(i, i + 1) - end.length());
-        Receipt.append(waiting.ascii(",\"receipt\":\""), prefix, chunk.offset(i), of.window().next());
-        waiting.raw((byte) '"').ascii(end);
+    private void addWithReceipts(
+            Receipts of, FetchedChunk chunk, EncodedRecords records, int from, int to)
+            throws IOException {
+        TopicPartition partition = chunk.partition();
+        String prefix =
+                Receipt.prefix(
+                        of.stream(), of.topics().indexOf(partition.topic()), partition.partition());
+        String end = objectEnd();
+        for (int i = from; i < to; i++) {
+            add(records.bytes(), records.start(i), records.length(i, i + 1) - end.length());
+            Receipt.append(
+                    waiting.ascii(",\"receipt\":\""), prefix, chunk.offset(i), of.window().next());
+            waiting.raw((byte) '"').ascii(end);
+        }
     }
-}
 
-@Override
-public void whenRead(Runnable task) {
-    if (receipts == null) { task.run(); } else { receipts.window().whenRead(task); }
-}
+    @Override
+    public void whenRead(Runnable task) {
+        if (receipts == null) {
+            task.run();
+        } else {
+            receipts.window().whenRead(task);
+        }
+    }
 
-private void add(byte[] bytes, int from, int length) throws IOException {
+    private void add(byte[] bytes, int from, int length) throws IOException {
         if (waiting.size() + length <= UNSPOOLED_BYTES_MAX) {
             waiting.raw(bytes, from, length);
         } else {
@@ -129,7 +143,8 @@ private void add(byte[] bytes, int from, int length) throws IOException {
 
     @Override
     public void moved(Subscription resume) throws IOException {
-        if (isEvents && receipts == null) { waiting.ascii("id: " + resume.resumeToken() + "\nevent: moved\ndata: {}\n\n");
+        if (isEvents && receipts == null) {
+            waiting.ascii("id: " + resume.resumeToken() + "\nevent: moved\ndata: {}\n\n");
             flush();
         }
     }
@@ -170,17 +185,24 @@ private void add(byte[] bytes, int from, int length) throws IOException {
      * Lets a client resume if it is disconnected before its next record. Sent with the next flush.
      */
     void position(ResumeToken position) {
-        if (isEvents && receipts == null) { waiting.ascii("id: " + position + "\n\n"); } }
+        if (isEvents && receipts == null) {
+            waiting.ascii("id: " + position + "\n\n");
+        }
+    }
 
-/** Sent with the next flush. */
-void reconnectDelay() { if (isEvents) { waiting.raw(RecordStream.RECONNECT); } }
+    /** Sent with the next flush. */
+    void reconnectDelay() {
+        if (isEvents) {
+            waiting.raw(RecordStream.RECONNECT);
+        }
+    }
 
-/** Reports a change of the assignment. Sent with the next flush. */
-void partitions(String type, Set<TopicPartition> partitions) {
-    var fields = new JsonBytes(128);
-    PartitionList.append(fields, partitions);
-    addNotice(type, fields);
-}
+    /** Reports a change of the assignment. Sent with the next flush. */
+    void partitions(String type, Set<TopicPartition> partitions) {
+        var fields = new JsonBytes(128);
+        PartitionList.append(fields, partitions);
+        addNotice(type, fields);
+    }
 
     @Override
     public void restarted(TopicPartition partition, Subscription resume) throws IOException {
@@ -246,14 +268,20 @@ void partitions(String type, Set<TopicPartition> partitions) {
         return true;
     }
 
-    private void notice(String type, JsonBytes fields) throws IOException { addNotice(type, fields); flush(); }
+    private void notice(String type, JsonBytes fields) throws IOException {
+        addNotice(type, fields);
+        flush();
+    }
 
-private void addNotice(String type, JsonBytes fields) {
+    private void addNotice(String type, JsonBytes fields) {
         if (isEvents) {
             waiting.ascii("event: ").ascii(type).ascii("\ndata: ");
         }
         waiting.ascii("{\"type\":\"").ascii(type).raw((byte) '"');
-        waiting.raw(fields.array(), 0, fields.size()).ascii(objectEnd()); }
+        waiting.raw(fields.array(), 0, fields.size()).ascii(objectEnd());
+    }
 
-private String objectEnd() { return isEvents ? "}\n\n" : "}\n"; }
+    private String objectEnd() {
+        return isEvents ? "}\n\n" : "}\n";
+    }
 }

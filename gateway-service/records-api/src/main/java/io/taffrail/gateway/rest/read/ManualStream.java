@@ -1,33 +1,35 @@
 package io.taffrail.gateway.rest.read;
 
-import java.util.Objects;
-import java.util.Set;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Map;
-import io.taffrail.gateway.rest.read.Receipt.StreamId;
-import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GroupCalls.Committed;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.consume.GroupServices;
+import io.taffrail.gateway.consume.GroupSubscription;
+import io.taffrail.gateway.consume.ReaderStart;
+import io.taffrail.gateway.consume.ReceiptWindow;
+import io.taffrail.gateway.memory.Spool;
+import io.taffrail.gateway.rest.connection.StreamConnection;
+import io.taffrail.gateway.rest.read.Receipt.StreamId;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.ResumeToken;
-import io.taffrail.gateway.consume.ReceiptWindow;
-import java.io.OutputStream;
-import java.io.IOException;
-import io.taffrail.gateway.rest.connection.StreamConnection;
-import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.stream.SubscribeOptions;
-import io.taffrail.gateway.consume.ReaderStart;
-import io.taffrail.gateway.consume.GroupSubscription;
-import io.taffrail.gateway.consume.GroupServices;
-import org.jspecify.annotations.Nullable;
-import io.taffrail.gateway.clusterclient.GroupCalls.Committed;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.gateway.clusterclient.CallResult;
-import io.taffrail.gateway.clusterclient.TopicPartition;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/** The body of a stream with {@code ack=manual}, which commits only what its client acknowledges. */
+/**
+ * The body of a stream with {@code ack=manual}, which commits only what its client acknowledges.
+ */
 final class ManualStream implements StreamConnection.Body {
 
     /** As Kafka's default {@code max.poll.interval.ms}. */
@@ -47,7 +49,13 @@ final class ManualStream implements StreamConnection.Body {
     /**
      * @param running lists the stream while it is a member
      */
-    ManualStream(GroupServices groups, SubscribeOptions options, ReaderStart.Member start, Spool spool, StreamId id, Map<StreamId, ManualStream> running) {
+    ManualStream(
+            GroupServices groups,
+            SubscribeOptions options,
+            ReaderStart.Member start,
+            Spool spool,
+            StreamId id,
+            Map<StreamId, ManualStream> running) {
         this.groups = groups;
         this.options = options;
         this.start = start;
@@ -60,19 +68,30 @@ final class ManualStream implements StreamConnection.Body {
     @Override
     public CompletableFuture<Void> start(OutputStream out) {
         boolean isEvents = options.encoding().framing() == Framing.EVENT;
-        var sink = new HttpStreamSink(out, isEvents, spool, new HttpStreamSink.Receipts(id, options.topics(), window));
+        var sink =
+                new HttpStreamSink(
+                        out,
+                        isEvents,
+                        spool,
+                        new HttpStreamSink.Receipts(id, options.topics(), window));
         sink.reconnectDelay();
-        GroupSubscription joined = groups.open(options, start, sink, new GroupSubscription.AssignmentListener() {
-            @Override
-            public void assigned(Set<TopicPartition> partitions, ResumeToken position) {
-                sink.partitions("assigned", partitions);
-            }
+        GroupSubscription joined =
+                groups.open(
+                        options,
+                        start,
+                        sink,
+                        new GroupSubscription.AssignmentListener() {
+                            @Override
+                            public void assigned(
+                                    Set<TopicPartition> partitions, ResumeToken position) {
+                                sink.partitions("assigned", partitions);
+                            }
 
-            @Override
-            public void revoked(Set<TopicPartition> partitions) {
-                sink.partitions("revoked", partitions);
-            }
-        });
+                            @Override
+                            public void revoked(Set<TopicPartition> partitions) {
+                                sink.partitions("revoked", partitions);
+                            }
+                        });
         member = joined;
         running.put(id, this);
         groups.loop().execute(() -> endWhenSilent(joined));
@@ -87,8 +106,12 @@ final class ManualStream implements StreamConnection.Body {
             if (joined.runner().isComplete()) {
                 joined.stop();
             }
-            joined.runner().fail(new Rejection(ErrorCode.REQUEST_TIMED_OUT,
-                "no record was acknowledged for %d seconds, so the member has left its group: reconnect, and acknowledge sooner".formatted(SILENCE_MS_MAX / 1000)));
+            joined.runner()
+                    .fail(
+                            new Rejection(
+                                    ErrorCode.REQUEST_TIMED_OUT,
+                                    "no record was acknowledged for %d seconds, so the member has left its group: reconnect, and acknowledge sooner"
+                                            .formatted(SILENCE_MS_MAX / 1000)));
         } else if (running.containsKey(id)) {
             groups.loop().schedule(CHECK_MS, () -> endWhenSilent(joined));
         }
@@ -96,7 +119,8 @@ final class ManualStream implements StreamConnection.Body {
 
     /** Why the caller may not acknowledge the stream's records, or null. */
     @Nullable Rejection rejection(CallerAccess caller) {
-        return ReadPermission.ofSubscriber(caller, options.topics(), start.group().group()).rejection();
+        return ReadPermission.ofSubscriber(caller, options.topics(), start.group().group())
+                .rejection();
     }
 
     /** Commits each record with the earlier ones of its partition, and lets the stream continue. */
@@ -105,10 +129,16 @@ final class ManualStream implements StreamConnection.Body {
         long highest = 0;
         for (Receipt each : receipts) {
             if (each.topic() >= options.topics().size() || !window.hasSent(each.number())) {
-                return CompletableFuture.completedFuture(CallResult.failure(ErrorCode.INVALID_REQUEST,
-                    "the stream has not sent the receipt for offset %d of partition %d: send receipts unchanged".formatted(each.offset(), each.partition())));
+                return CompletableFuture.completedFuture(
+                        CallResult.failure(
+                                ErrorCode.INVALID_REQUEST,
+                                "the stream has not sent the receipt for offset %d of partition %d: send receipts unchanged"
+                                        .formatted(each.offset(), each.partition())));
             }
-            lastOffsets.merge(new TopicPartition(options.topics().get(each.topic()), each.partition()), each.offset(), Math::max);
+            lastOffsets.merge(
+                    new TopicPartition(options.topics().get(each.topic()), each.partition()),
+                    each.offset(),
+                    Math::max);
             highest = Math.max(highest, each.number());
         }
 
@@ -133,7 +163,8 @@ final class ManualStream implements StreamConnection.Body {
     }
 
     /** Unlike other streams, it has no committed records in its buffers. */
-@Override
-public void stalled() throws IOException { throw new IOException("the client has stopped reading");
+    @Override
+    public void stalled() throws IOException {
+        throw new IOException("the client has stopped reading");
     }
 }

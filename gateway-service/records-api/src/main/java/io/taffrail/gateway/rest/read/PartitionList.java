@@ -1,8 +1,8 @@
 package io.taffrail.gateway.rest.read;
 
-import java.util.Collection;
-import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.json.JsonBytes;
+import java.util.Collection;
 
 /** The field {@code partitions} of the messages {@code assigned} and {@code revoked}. */
 public final class PartitionList {

@@ -41,8 +41,8 @@ public final class ReadEndpoint {
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MAX = 10_000;
     private static final int WINDOW_DEFAULT = 1_000;
-private static final int WINDOW_MAX = 1_000_000;
-private static final int WAIT_MS_MAX = 60_000;
+    private static final int WINDOW_MAX = 1_000_000;
+    private static final int WAIT_MS_MAX = 60_000;
     private static final int BYTES_DEFAULT = 8 * 1024 * 1024;
     private static final int BYTES_MAX = 64 * 1024 * 1024;
 
@@ -54,7 +54,7 @@ private static final int WAIT_MS_MAX = 60_000;
     private final OneRecord oneRecord;
     private final SearchEndpoint searches;
     private final AckEndpoint acks;
-private final Clock clock;
+    private final Clock clock;
 
     public ReadEndpoint(
             Subscriptions subscriptions,
@@ -62,7 +62,9 @@ private final Clock clock;
             HttpStreams streams,
             RequestMemory memory,
             SearchEndpoint searches,
-            AckEndpoint acks, Clock clock) { this.acks = acks;
+            AckEndpoint acks,
+            Clock clock) {
+        this.acks = acks;
         this.streams = streams;
         this.subscriptions = subscriptions;
         this.groups = groups;
@@ -124,14 +126,19 @@ private final Clock clock;
                         SubscribeOptions.BATCH_MAX_DEFAULT,
                         clock.nowMs());
         GroupOptions group = SubscribeQuery.group(call);
-        
+
         // A group member is assigned its partitions later, but the topics must already exist.
         orProblem(subscriptions.partitions(options.permission(), options.partitions()));
         if (group != null && group.isManualAck()) {
- int window = call.number("window", WINDOW_DEFAULT, 1, WINDOW_MAX);
- StreamingResponse.send(call, framing, streams::enter, acks.open(options, group, window, streams.spool()));
- return; }
-ReaderStart start = orProblem(groups.resolve(options, group, Credit.unlimited()));
+            int window = call.number("window", WINDOW_DEFAULT, 1, WINDOW_MAX);
+            StreamingResponse.send(
+                    call,
+                    framing,
+                    streams::enter,
+                    acks.open(options, group, window, streams.spool()));
+            return;
+        }
+        ReaderStart start = orProblem(groups.resolve(options, group, Credit.unlimited()));
         StreamingResponse.send(
                 call,
                 framing,

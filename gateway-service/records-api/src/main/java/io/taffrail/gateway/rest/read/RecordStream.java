@@ -1,12 +1,12 @@
 package io.taffrail.gateway.rest.read;
 
-import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.GroupSubscription;
 import io.taffrail.gateway.consume.ReaderStart;
 import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.rest.connection.StreamConnection;
+import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.Subscription;
 import io.taffrail.gateway.stream.SubscriptionRunner;
@@ -94,7 +94,9 @@ final class RecordStream implements StreamConnection.Body {
      * An NDJSON stream that ends before its limit omits the last chunk, so that the client does not
      * treat it as complete.
      */
-    static CompletableFuture<Void> outcome(SubscribeOptions options, SubscriptionRunner runner) { boolean isCutShort = options.encoding().framing() == Framing.LINE
+    static CompletableFuture<Void> outcome(SubscribeOptions options, SubscriptionRunner runner) {
+        boolean isCutShort =
+                options.encoding().framing() == Framing.LINE
                         && options.recordsMax() != SubscribeOptions.NO_LIMIT
                         && !runner.isComplete();
         return isCutShort

@@ -94,7 +94,8 @@ public final class SubscribeQuery {
      */
     static ReadPermission permission(HttpCall call, String topics) {
         String group = call.query("group", "");
-        return ReadPermission.ofSubscriber(call.caller(),
+        return ReadPermission.ofSubscriber(
+                call.caller(),
                 Arrays.stream(topics.split(",", -1)).distinct().toList(),
                 group.isEmpty() ? null : group);
     }
@@ -126,8 +127,9 @@ public final class SubscribeQuery {
     public static Encoding encoding(HttpCall call, Framing framing) {
         if (isCloudEvents(call)) {
             // A receipt must not become an attribute of the event.
-boolean isManual = "manual".equals(call.query("ack"));
-return Encoding.events(framing, isManual ? RecordShape.PLACED_EVENT : RecordShape.ofEvents(framing));
+            boolean isManual = "manual".equals(call.query("ack"));
+            return Encoding.events(
+                    framing, isManual ? RecordShape.PLACED_EVENT : RecordShape.ofEvents(framing));
         }
         DataFormat key = call.dataFormat("key_format");
         // Write requests use the same parameter name.

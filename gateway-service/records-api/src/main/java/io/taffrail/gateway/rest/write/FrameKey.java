@@ -1,15 +1,16 @@
 package io.taffrail.gateway.rest.write;
 
-import io.taffrail.gateway.clusterclient.ProduceAcks;
-import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.json.JsonFields;
-import java.util.regex.Pattern;
-import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonFields;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import java.util.regex.Pattern;
 
 /**
- * The idempotency key of a WebSocket frame. A frame counts as the equivalent POST, so either can repeat the other.
+ * The idempotency key of a WebSocket frame. A frame counts as the equivalent POST, so either can
+ * repeat the other.
  */
 public final class FrameKey {
 
@@ -24,7 +25,8 @@ public final class FrameKey {
     private FrameKey(JsonObject field, String path, String query, byte[] body) {
         // Clients do not agree on the encoding of other characters in a header.
         if (!field.isString() || !TEXT.matcher(field.text()).matches()) {
-            throw JsonFields.invalid(field, "a string of 1 to 255 ASCII characters, such as a UUID");
+            throw JsonFields.invalid(
+                    field, "a string of 1 to 255 ASCII characters, such as a UUID");
         }
         try {
             this.key = RequestKey.ofPost(field.text(), path, query, body);
@@ -37,7 +39,8 @@ public final class FrameKey {
     /**
      * @param records a record object, or an array of them
      */
-    public static FrameKey ofRecords(JsonObject field, String topic, ProduceAcks acks, byte[] records) {
+    public static FrameKey ofRecords(
+            JsonObject field, String topic, ProduceAcks acks, byte[] records) {
         if (acks != ProduceAcks.ALL) {
             throw new IllegalArgumentException(FIELD + " requires acks=all: omit one of them");
         }

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.rest.write;
 
-import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
-import io.taffrail.gateway.http.Problem;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.concurrent.CompletableFuture;
 
 /** Writes a WebSocket frame with an idempotency key, without blocking. */
@@ -27,11 +27,17 @@ public final class KeyedFrame {
 
     /** For an invalid frame, which earlier schemas or settings may have accepted. */
     public CompletableFuture<CallResult<Written>> replayInvalid(Rejection why) {
-        return KeyedSender.mayHaveBeenValid(Problem.of(why)) ? replayOr(why) : CompletableFuture.completedFuture(CallResult.failure(why));
+        return KeyedSender.mayHaveBeenValid(Problem.of(why))
+                ? replayOr(why)
+                : CompletableFuture.completedFuture(CallResult.failure(why));
     }
 
     /** The result of an earlier attempt, or else the rejection. */
     public CompletableFuture<CallResult<Written>> replayOr(Rejection why) {
-        return sender.find(caller, hashes).thenApply(result -> result.flatMap(found -> found.map(CallResult::of).orElseGet(() -> CallResult.failure(why))));
+        return sender.find(caller, hashes)
+                .thenApply(result ->
+                        result.flatMap(found ->
+                                found.map(CallResult::of)
+                                        .orElseGet(() -> CallResult.failure(why))));
     }
 }

@@ -81,11 +81,7 @@ public final class KeyedSender {
             RequestKey key,
             TopicImage topic,
             Supplier<CallResult<AtomicWrite>> validation) {
-        return start(
-                call,
-                () ->
-                        hashes(call.caller(), key, topic),
-                validation);
+        return start(call, () -> hashes(call.caller(), key, topic), validation);
     }
 
     /** A failure is left to the first write, which tries again. */
@@ -99,16 +95,18 @@ public final class KeyedSender {
             RequestKey key,
             AtomicWrite requested,
             Supplier<CallResult<AtomicWrite>> validation) {
-        return finish(
-                call,
-                start(call, () -> hashes(call.caller(), key, requested), validation));
+        return finish(call, start(call, () -> hashes(call.caller(), key, requested), validation));
     }
 
-    Hashes hashes(CallerAccess caller, RequestKey key, TopicImage topic) { return key.finish(caller, BackupConfigs.idempotencyScope(topics.image(), topic)); }
+    Hashes hashes(CallerAccess caller, RequestKey key, TopicImage topic) {
+        return key.finish(caller, BackupConfigs.idempotencyScope(topics.image(), topic));
+    }
 
-Hashes hashes(CallerAccess caller, RequestKey key, AtomicWrite transaction) { return key.finish(caller, topicIds(transaction)); }
+    Hashes hashes(CallerAccess caller, RequestKey key, AtomicWrite transaction) {
+        return key.finish(caller, topicIds(transaction));
+    }
 
-private List<String> topicIds(AtomicWrite write) {
+    private List<String> topicIds(AtomicWrite write) {
         MetadataImage image = topics.image();
         return write.records().stream()
                 .map(TopicRecord::topic)
@@ -134,31 +132,54 @@ private List<String> topicIds(AtomicWrite write) {
             if (!mayHaveBeenValid(invalid.problem())) {
                 throw invalid;
             }
-            Written earlier = orProblem(find(call.caller(), hashing.get()).join()).orElseThrow(() -> invalid);
- return () -> earlier; }
- var result = write(call.caller(), hashing.get(), write);
- return () -> orProblem(result.join()); }
+            Written earlier =
+                    orProblem(find(call.caller(), hashing.get()).join()).orElseThrow(() -> invalid);
+            return () -> earlier;
+        }
+        var result = write(call.caller(), hashing.get(), write);
+        return () -> orProblem(result.join());
+    }
 
-static boolean mayHaveBeenValid(Problem rejection) { return MAY_HAVE_BEEN_VALID.contains(rejection.status()); }
+    static boolean mayHaveBeenValid(Problem rejection) {
+        return MAY_HAVE_BEEN_VALID.contains(rejection.status());
+    }
 
-/** Writes validated records, unless an earlier request has. */
-CompletableFuture<CallResult<Written>> write(CallerAccess caller, Hashes hashes, AtomicWrite write) {
-  return findLegacy(caller, hashes)
-     .thenCompose(legacy -> legacy.thenRequest(found -> found.isPresent() ? CompletableFuture.completedFuture(CallResult.of(found.get())) : writes.write(current(hashes), write)))
-     .thenApply(result -> result.map(written -> count(caller, write, written)));
-}
+    /** Writes validated records, unless an earlier request has. */
+    CompletableFuture<CallResult<Written>> write(
+            CallerAccess caller, Hashes hashes, AtomicWrite write) {
+        return findLegacy(caller, hashes)
+                .thenCompose(legacy ->
+                        legacy.thenRequest(found ->
+                                found.isPresent()
+                                        ? CompletableFuture.completedFuture(
+                                                CallResult.of(found.get()))
+                                        : writes.write(current(hashes), write)))
+                .thenApply(result -> result.map(written -> count(caller, write, written)));
+    }
 
-private Written count(CallerAccess caller, AtomicWrite write, Written written) {
-  if (written.isRepeated()) { onRepeated.run(); } else { recordsIn.accept(write.records().size()); caller.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes()); }
-  return written;
-}
+    private Written count(CallerAccess caller, AtomicWrite write, Written written) {
+        if (written.isRepeated()) {
+            onRepeated.run();
+        } else {
+            recordsIn.accept(write.records().size());
+            caller.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
+        }
+        return written;
+    }
 
-/** What an earlier request with the key has written. */
-CompletableFuture<CallResult<Optional<Written>>> find(CallerAccess caller, Hashes hashes) {
-  return findLegacy(caller, hashes)
-     .thenCompose(legacy -> legacy.thenRequest(found -> found.isPresent() ? CompletableFuture.completedFuture(legacy) : writes.find(current(hashes))))
-     .thenApply(result -> { result.accept(found -> found.ifPresent(_ -> onRepeated.run()), _ -> {}); return result; });
-}
+    /** What an earlier request with the key has written. */
+    CompletableFuture<CallResult<Optional<Written>>> find(CallerAccess caller, Hashes hashes) {
+        return findLegacy(caller, hashes)
+                .thenCompose(legacy ->
+                        legacy.thenRequest(found ->
+                                found.isPresent()
+                                        ? CompletableFuture.completedFuture(legacy)
+                                        : writes.find(current(hashes))))
+                .thenApply(result -> {
+                    result.accept(found -> found.ifPresent(_ -> onRepeated.run()), _ -> {});
+                    return result;
+                });
+    }
 
     /** Below that feature level, gateways of earlier releases must also be able to find the key. */
     private IdempotencyKey current(Hashes hashes) {
@@ -167,14 +188,24 @@ CompletableFuture<CallResult<Optional<Written>>> find(CallerAccess caller, Hashe
     }
 
     /** Finds what the request wrote before the feature level was raised. */
-    private CompletableFuture<CallResult<Optional<Written>>> findLegacy(CallerAccess caller, Hashes hashes) {
- CallResult<Optional<Written>> none = CallResult.of(Optional.empty());
- if (current(hashes).equals(hashes.legacy())) { return CompletableFuture.completedFuture(none); }
- return writes.find(hashes.legacy()).thenApply(found -> {
-   // A token shares its legacy keys with its user and the user's other tokens.
-   boolean isOfAnotherCaller = caller.scope() != null && found instanceof CallResult.Failure<Optional<Written>>(Rejection why) && why.reason() == ErrorCode.INVALID_RECORD;
-   return isOfAnotherCaller ? none : found; });
-}
+    private CompletableFuture<CallResult<Optional<Written>>> findLegacy(
+            CallerAccess caller, Hashes hashes) {
+        CallResult<Optional<Written>> none = CallResult.of(Optional.empty());
+        if (current(hashes).equals(hashes.legacy())) {
+            return CompletableFuture.completedFuture(none);
+        }
+        return writes.find(hashes.legacy())
+                .thenApply(found -> {
+                    // A token shares its legacy keys with its user and the user's other tokens.
+                    boolean isOfAnotherCaller =
+                            caller.scope() != null
+                                    && found
+                                            instanceof
+                                            CallResult.Failure<Optional<Written>>(Rejection why)
+                                    && why.reason() == ErrorCode.INVALID_RECORD;
+                    return isOfAnotherCaller ? none : found;
+                });
+    }
 
     private static RecordPositions finish(HttpCall call, Supplier<Written> write) {
         Written written = write.get();
@@ -192,7 +223,7 @@ CompletableFuture<CallResult<Optional<Written>>> find(CallerAccess caller, Hashe
     }
 
     /** The error for the rejection of a keyed write. */
-public static Problem problem(Rejection why) {
+    public static Problem problem(Rejection why) {
         return why.reason() == ErrorCode.DUPLICATE_RESOURCE
                 ? new Problem(409, 409, "under-way", "In progress", why.message(), true)
                 : Problem.of(why);

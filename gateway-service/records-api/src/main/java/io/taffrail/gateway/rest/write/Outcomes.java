@@ -195,9 +195,11 @@ public final class Outcomes implements AutoCloseable {
     }
 
     /** The different rejections. */
-List<Rejection> rejections() { return rejections; }
+    List<Rejection> rejections() {
+        return rejections;
+    }
 
-/** The last rejection, or null if there is none. */
+    /** The last rejection, or null if there is none. */
     @Nullable Rejection lastRejection() {
         return lastRejection;
     }

@@ -1,20 +1,21 @@
 package io.taffrail.gateway.rest.write;
 
-import java.util.function.Predicate;
-import java.util.function.Consumer;
-import java.util.UUID;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
-import java.util.List;
-import io.taffrail.protocol.wire.GatewayNoticesResponse.Notice;
-import io.taffrail.kernel.runtime.Clock;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.gateway.http.Problem;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.wire.GatewayNoticesResponse.Notice;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Reports the topics whose batches and uploads keep having rejected records, because log shippers take status 207 for success. Thread-safe.
+ * Reports the topics whose batches and uploads keep having rejected records, because log shippers
+ * take status 207 for success. Thread-safe.
  */
 public final class RejectedLines {
 
@@ -50,7 +51,8 @@ public final class RejectedLines {
 
             @Override
             public void accept(Problem problem) {
-                // Every failover causes retriable errors, and lasting ones have alerts of their own.
+                // Every failover causes retriable errors, and lasting ones have alerts of their
+                // own.
                 if (!problem.retryable() && clock.stopwatchMs() >= nextMs) {
                     nextMs = clock.stopwatchMs() + REQUEST_MS;
                     add(topic, problem);
@@ -65,10 +67,14 @@ public final class RejectedLines {
         long requests = before == null || hasEnded(before) ? 1 : before.requests() + 1;
         long nextLogMs = before == null ? 0 : before.nextLogMs();
         if (requests >= REQUESTS_MIN && nowMs >= nextLogMs) {
-            LOG.warn("Topic {} keeps rejecting lines: {}", topic.name(), "%.500s".formatted(problem.detail()).replaceAll("\\p{Cntrl}", " "));
+            LOG.warn(
+                    "Topic {} keeps rejecting lines: {}",
+                    topic.name(),
+                    "%.500s".formatted(problem.detail()).replaceAll("\\p{Cntrl}", " "));
             nextLogMs = nowMs + LOG_PAUSE_MS;
         }
-        byTopic.putLast(topic.id(), new Tally(topic.name(), requests, reason(problem), nowMs, nextLogMs));
+        byTopic.putLast(
+                topic.id(), new Tally(topic.name(), requests, reason(problem), nowMs, nextLogMs));
         if (byTopic.size() > TOPICS_MAX) {
             byTopic.pollFirstEntry();
         }
@@ -79,7 +85,8 @@ public final class RejectedLines {
         return switch (problem.status()) {
             case 413 -> problem.detail();
             case 400 -> "a line is not valid JSON, or has an invalid field (400)";
-            case 422 -> "a record does not match the topic's schema, or lacks a valid key or timestamp (422)";
+            case 422 ->
+                    "a record does not match the topic's schema, or lacks a valid key or timestamp (422)";
             default -> "%s (%d)".formatted(problem.title(), problem.status());
         };
     }
@@ -89,13 +96,21 @@ public final class RejectedLines {
     }
 
     public synchronized List<Notice> notices() {
-        byTopic.entrySet().removeIf(each -> hasEnded(each.getValue()) || !exists.test(each.getKey()));
+        byTopic.entrySet()
+                .removeIf(each -> hasEnded(each.getValue()) || !exists.test(each.getKey()));
         return byTopic.values().stream()
                 .filter(each -> each.requests() >= REQUESTS_MIN)
-                .map(each -> new Notice("lines/" + each.topic(), each.lastMs(), "lines_rejected", each.topic(),
-                    "Topic " + each.topic() + " keeps rejecting lines",
-                    "They are not stored, and a sender may take status 207 for success. The latest reason: " + each.reason() + ".",
-                    "Correct the sender, or the topic's schema or limits. The gateway's log has the whole error."))
+                .map(each ->
+                        new Notice(
+                                "lines/" + each.topic(),
+                                each.lastMs(),
+                                "lines_rejected",
+                                each.topic(),
+                                "Topic " + each.topic() + " keeps rejecting lines",
+                                "They are not stored, and a sender may take status 207 for success. The latest reason: "
+                                        + each.reason()
+                                        + ".",
+                                "Correct the sender, or the topic's schema or limits. The gateway's log has the whole error."))
                 .toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.rest.write;
 
-import java.util.function.Consumer;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.produce.Deliveries;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ public final class ReportWindow implements Deliveries {
     private final UnreadResults unread;
     private final boolean isClientReading;
     private final ReportFormat format;
-private final Consumer<Problem> onRejected;
+    private final Consumer<Problem> onRejected;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final CountDownLatch reported = new CountDownLatch(1);
@@ -89,7 +89,12 @@ private final Consumer<Problem> onRejected;
      * @param isClientReading whether the sender waits when too many reports are unread. Otherwise
      *     further ones are only counted
      */
-    ReportWindow(UnreadResults unread, ReportFormat format, boolean isClientReading, Consumer<Problem> onRejected) { this.onRejected = onRejected;
+    ReportWindow(
+            UnreadResults unread,
+            ReportFormat format,
+            boolean isClientReading,
+            Consumer<Problem> onRejected) {
+        this.onRejected = onRejected;
         this.unread = unread;
         this.isClientReading = isClientReading;
         this.format = format;
@@ -303,7 +308,8 @@ private final Consumer<Problem> onRejected;
             }
         } else {
             failedCount++;
-            lastRejection = rejection; onRejected.accept(rejection);
+            lastRejection = rejection;
+            onRejected.accept(rejection);
             if (listsFailed) {
                 reportOmitted(lines);
                 format.rejected(lines, rejection);

@@ -61,7 +61,8 @@ public final class RequestDelays {
         }
         boolean mayHaveDelays =
                 delay != null || (key != null && !isSingle && NdjsonLines.hasEnvelopes(call));
-        return new RequestDelays(delay, key != null && mayHaveDelays ? key.seed(call.caller(), call.path()) : null);
+        return new RequestDelays(
+                delay, key != null && mayHaveDelays ? key.seed(call.caller(), call.path()) : null);
     }
 
     /** Whether the request as a whole has a delay. */

@@ -58,15 +58,18 @@ public final class RequestKey {
         return new RequestKey(new String(deliveryId, StandardCharsets.ISO_8859_1), endpointPath);
     }
 
-    /** The key of a WebSocket frame, with the fingerprint of the POST that would send it as JSON. */
-static RequestKey ofPost(String value, String path, String query, byte[] body) {
-  var key = new RequestKey(text(value.strip()), null);
-  List.of("POST", path, query, "application/json").forEach(each -> update(key.fingerprint, each));
-  key.update(body);
-  return key;
-}
+    /**
+     * The key of a WebSocket frame, with the fingerprint of the POST that would send it as JSON.
+     */
+    static RequestKey ofPost(String value, String path, String query, byte[] body) {
+        var key = new RequestKey(text(value.strip()), null);
+        List.of("POST", path, query, "application/json")
+                .forEach(each -> update(key.fingerprint, each));
+        key.update(body);
+        return key;
+    }
 
-/** Null if the request has no key. */
+    /** Null if the request has no key. */
     public static @Nullable RequestKey of(HttpCall call) {
         if (!isIn(call)) {
             return null;
@@ -201,7 +204,8 @@ static RequestKey ofPost(String value, String path, String query, byte[] body) {
     }
 
     /** The same for each retry of the request, and for no other caller or key. */
-    UUID seed(CallerAccess caller, String path) { KeyHash hash = key(caller, "seed " + path, caller.scope());
+    UUID seed(CallerAccess caller, String path) {
+        KeyHash hash = key(caller, "seed " + path, caller.scope());
         return new UUID(hash.high(), hash.low());
     }
 

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.rest.write;
 
-import java.util.function.Consumer;
 import io.taffrail.gateway.body.RequestBody;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -12,6 +11,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.zip.ZipException;
 
 /**
@@ -39,7 +39,8 @@ final class Upload {
             ResultTiming timing,
             int okStatus,
             ReportFormat format,
-            Spool spool, Consumer<Problem> onRejected) {
+            Spool spool,
+            Consumer<Problem> onRejected) {
         var unread = new UnreadResults(spool, UnreadResults.BYTES_MAX);
         this.call = call;
         this.reports = new ReportWindow(unread, format, timing == ResultTiming.STREAM, onRejected);

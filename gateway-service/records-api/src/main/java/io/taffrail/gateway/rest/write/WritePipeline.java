@@ -66,7 +66,7 @@ public final class WritePipeline {
     private final long storedBytesMax;
     private final ResultTiming defaultTiming;
     private final AbandonedUploads abandoned;
-private final RejectedLines rejected;
+    private final RejectedLines rejected;
     private final IntConsumer recordsIn;
 
     /**
@@ -82,7 +82,10 @@ private final RejectedLines rejected;
             BodyReader bodies,
             HttpStreams streams,
             ResultTiming defaultTiming,
-            AbandonedUploads abandoned, RejectedLines rejected, IntConsumer recordsIn) { this.rejected = rejected;
+            AbandonedUploads abandoned,
+            RejectedLines rejected,
+            IntConsumer recordsIn) {
+        this.rejected = rejected;
         this.abandoned = abandoned;
         this.streams = streams;
         this.defaultTiming = defaultTiming;
@@ -223,8 +226,12 @@ private final RejectedLines rejected;
                     sendLong(call.caller(), body.get(), topic.get(), acks, outcomes);
                 }
             }
-            if (outcomes.rejectedCount() > 0) { outcomes.rejections().stream().map(Problem::of).forEach(rejected.ofRequest(topic.get())); }
-isDone = true;
+            if (outcomes.rejectedCount() > 0) {
+                outcomes.rejections().stream()
+                        .map(Problem::of)
+                        .forEach(rejected.ofRequest(topic.get()));
+            }
+            isDone = true;
             return outcomes;
         } finally {
             if (!isDone) {
@@ -254,7 +261,14 @@ isDone = true;
                         : streams.enterRequest()) {
             int okStatus = acks == ProduceAcks.NONE || RequestDelays.areIn(call) ? 202 : 200;
             var body = new WatchedBody(text);
-            new Upload(call, body, timing, okStatus, format, streams.spool(), rejected.ofRequest(topic))
+            new Upload(
+                            call,
+                            body,
+                            timing,
+                            okStatus,
+                            format,
+                            streams.spool(),
+                            rejected.ofRequest(topic))
                     .run(
                             reports -> {
                                 try (var record = new GrowingRecord(memory)) {
@@ -302,15 +316,21 @@ isDone = true;
     }
 
     /**
- * Call it after the validation, which may create topics.
- *
- * @param topic null for a transaction
- */
-public KeyedFrame keyedFrame(CallerAccess caller, FrameKey key, @Nullable TopicImage topic, AtomicWrite requested) {
- return new KeyedFrame(keyed, caller, topic == null ? keyed.hashes(caller, key.key(), requested) : keyed.hashes(caller, key.key(), topic));
-}
+     * Call it after the validation, which may create topics.
+     *
+     * @param topic null for a transaction
+     */
+    public KeyedFrame keyedFrame(
+            CallerAccess caller, FrameKey key, @Nullable TopicImage topic, AtomicWrite requested) {
+        return new KeyedFrame(
+                keyed,
+                caller,
+                topic == null
+                        ? keyed.hashes(caller, key.key(), requested)
+                        : keyed.hashes(caller, key.key(), topic));
+    }
 
-/** A record that is in its topic. */
+    /** A record that is in its topic. */
     public record Stored(RecordPosition position, boolean isRepeated) {}
 
     /** A write in progress. */

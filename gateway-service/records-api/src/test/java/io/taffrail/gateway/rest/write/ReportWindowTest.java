@@ -80,7 +80,8 @@ class ReportWindowTest {
     }
 
     private FutureTask<ReportWindow.Totals> upload(boolean isClientReading, int linesPerError) {
-        var window = new ReportWindow(unread, new LineReports(_ -> Set.of()), isClientReading, _ -> {});
+        var window =
+                new ReportWindow(unread, new LineReports(_ -> Set.of()), isClientReading, _ -> {});
         var sender =
                 new FutureTask<>(() -> {
                     for (int i = 0; i < COUNT; i++) {

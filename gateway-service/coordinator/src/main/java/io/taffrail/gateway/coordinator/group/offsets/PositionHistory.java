@@ -37,9 +37,19 @@ public final class PositionHistory {
     private record Key(String group, TopicPartition partition) {}
 
     /** Reused, because entries live just long enough to be copied by every collection. */
-private static final class Replaced { String group = ""; String topic = ""; int partition; long offset; long sinceMs; long untilMs; long membersSinceMs;
+    private static final class Replaced {
+        String group = "";
+        String topic = "";
+        int partition;
+        long offset;
+        long sinceMs;
+        long untilMs;
+        long membersSinceMs;
 
- Stay stay() { return new Stay(offset, sinceMs, untilMs, membersSinceMs); } }
+        Stay stay() {
+            return new Stay(offset, sinceMs, untilMs, membersSinceMs);
+        }
+    }
 
     private final Groups groups;
     private final OffsetExpiry expiry;
@@ -60,13 +70,24 @@ private static final class Replaced { String group = ""; String topic = ""; int 
         CommittedOffset last =
                 group.offsets().get(entry.partition().topic(), entry.partition().partition());
         if (last != null && next.commitTimestampMs() - last.commitTimestampMs() >= STAY_MS_MIN) {
-            Replaced slot = newestLast.size() < STAYS_MAX ? new Replaced() : newestLast.removeFirst();
-slot.group = group.id(); slot.topic = entry.partition().topic(); slot.partition = entry.partition().partition(); slot.offset = last.offset(); slot.sinceMs = last.commitTimestampMs(); slot.untilMs = next.commitTimestampMs(); slot.membersSinceMs = membersSinceMs(group.membership());
-newestLast.addLast(slot);
+            Replaced slot =
+                    newestLast.size() < STAYS_MAX ? new Replaced() : newestLast.removeFirst();
+            slot.group = group.id();
+            slot.topic = entry.partition().topic();
+            slot.partition = entry.partition().partition();
+            slot.offset = last.offset();
+            slot.sinceMs = last.commitTimestampMs();
+            slot.untilMs = next.commitTimestampMs();
+            slot.membersSinceMs = membersSinceMs(group.membership());
+            newestLast.addLast(slot);
         }
     }
 
-    private static Stay current(Group group, CommittedOffset offset) { return new Stay(offset.offset(), offset.commitTimestampMs(), GroupPosition.NEVER,
+    private static Stay current(Group group, CommittedOffset offset) {
+        return new Stay(
+                offset.offset(),
+                offset.commitTimestampMs(),
+                GroupPosition.NEVER,
                 membersSinceMs(group.membership()));
     }
 
@@ -104,7 +125,9 @@ newestLast.addLast(slot);
         Map<Key, List<Stay>> earlier = new HashMap<>();
         for (Replaced each : newestLast) {
             var partition = new TopicPartition(each.topic, each.partition);
-if (nowMs - each.untilMs < KEPT_MS && partitions.contains(partition)) { earlier.computeIfAbsent(new Key(each.group, partition), _ -> new ArrayList<>()).add(each.stay());
+            if (nowMs - each.untilMs < KEPT_MS && partitions.contains(partition)) {
+                earlier.computeIfAbsent(new Key(each.group, partition), _ -> new ArrayList<>())
+                        .add(each.stay());
             }
         }
 
