@@ -63,6 +63,8 @@ export type CloudEvent = {
 export type CommittedFrame = {
   type: "committed";
   id?: string;
+  /** An earlier attempt with the idempotency key has written the records. */
+  replayed?: boolean;
   results: Array<CommittedRecord>;
 };
 
@@ -206,6 +208,8 @@ export type Problem = {
 export type ProduceFrame = {
   type: "produce";
   id?: string;
+  /** Makes the frame safe to repeat. */
+  idempotency_key?: string;
   topic: string;
   records: Array<RecordEnvelope>;
   acks?: "all" | "1" | "0" | 1 | 0;
@@ -215,6 +219,8 @@ export type ProduceFrame = {
 export type ProducedFrame = {
   type: "produced";
   id?: string;
+  /** An earlier attempt with the idempotency key has written the records. */
+  replayed?: boolean;
   results: Array<RecordResult>;
 };
 
@@ -428,6 +434,8 @@ export type TopicRecord = {
   value: JsonValue;
   headers: Record<string, JsonValue>;
   header_list?: Array<Array<JsonValue>>;
+  /** Only in a stream with ack=manual. */
+  receipt?: string;
   key_schema_id?: number;
   value_schema_id?: number;
   key_json?: JsonValue;
@@ -439,6 +447,8 @@ export type TopicRecord = {
 export type TransactionFrame = {
   type: "transaction";
   id?: string;
+  /** Makes the frame safe to repeat. */
+  idempotency_key?: string;
   records?: Array<RecordEnvelope>;
   offsets?: Record<string, Array<PartitionOffset>>;
 };
