@@ -42,7 +42,7 @@ class PackagedConnectTest {
         run("taffrail secure --data data --admin admin");
         start("taffrail up --data data --kafka-port 24592 --http-port 24580", "taffrail is up");
         start(
-                "env TAFFRAIL_CONFIG=data/clients/client.properties taffrail connect --install postgres,mysql,jdbc,iceberg",
+                "env CONNECT_PLUGIN_DISCOVERY=service_load TAFFRAIL_CONFIG=data/clients/client.properties taffrail connect --install postgres,mysql,jdbc,iceberg",
                 "Kafka Connect started");
 
         assertThat(run("taffrail connector plugins"))
