@@ -131,7 +131,8 @@ insert into customers values (9223372036854775807, null, 12345678901234567890123
                         .contains(place, "Connector lenient has dead letters"));
         assertThat(site.attempt("taffrail connector describe strict").output())
                 .contains(place + ": 12.5 does not fit the type long");
-        assertThat(site.run("api '/topics/connect-lenient-dlq/records?from=0'")).contains(place);
+        assertThat(site.run("api '/topics/connect-lenient-dlq/records?from=earliest'"))
+                .contains(place);
         assertThat(
                         rejection(
                                 "taffrail connector sink orders-whole $DATABASE --name strict --table strict --column total=decimal"))
@@ -180,7 +181,7 @@ insert into customers values (9223372036854775807, null, 12345678901234567890123
         postOrders();
 
         awaitCopies();
-        assertThat(site.run("api '/topics/connect-orders-postgres-dlq/records?from=0'"))
+        assertThat(site.run("api '/topics/connect-orders-postgres-dlq/records?from=earliest'"))
                 .contains("\"records\":[]");
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * A secured node and a worker from the archive, with PostgreSQL and SeaweedFS, all on loopback.
- * Logs are in target/pipelines.
+ * Logs are in target/pipelines-N.
  */
 final class Site implements AutoCloseable {
 
@@ -26,7 +26,8 @@ final class Site implements AutoCloseable {
     private static final Path TREE = Path.of("..").toAbsolutePath().normalize();
     private static final String PG_CTL = "server pg_ctl -D $PGDATA -l $PGDATA/log -w ";
 
-    final Path directory = Path.of("target", "pipelines").toAbsolutePath();
+    final Path directory =
+            Files.createTempDirectory(Path.of("target").toAbsolutePath(), "pipelines-");
     final Seaweed store;
 
     /** Outside the tree, which PostgreSQL's user may be unable to enter. */
@@ -36,7 +37,7 @@ final class Site implements AutoCloseable {
     private final String environment;
 
     Site() throws IOException {
-        Program.run("rm", "-rf", directory.toString());
+
         store = new Seaweed(directory.resolve("store"));
         environment =
 """

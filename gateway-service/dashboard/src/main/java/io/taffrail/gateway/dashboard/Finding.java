@@ -43,6 +43,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         BACKUP_OVERDUE("warn"),
         CERTIFICATE_EXPIRES("warn"),
         CONNECT_UNREACHABLE("warn"),
+        CONNECTOR_DEAD_LETTERS("warn"),
         CONNECTOR_FAILED("warn"),
         UNREAD_AT_RISK("warn"),
         UNREAD_LOST("warn"),
