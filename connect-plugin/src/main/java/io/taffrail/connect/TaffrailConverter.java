@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Type;
@@ -68,6 +69,10 @@ public final class TaffrailConverter implements Converter, Versioned {
                             null,
                             Importance.LOW,
                             "NAME:PASSWORD for that registry.");
+
+    /** JsonConverter ignores what follows a value, and would read "12 Main St" as 12. */
+    private static final Pattern JSON_KEY =
+            Pattern.compile("(?s)|true|false|null|[-+.\\deE]+|\\x{FEFF}?[\\[{\"].*[]}\"]");
 
     private final JsonConverter json = new JsonConverter();
     private final Map<DeclaredType, Mapping> mappings = new HashMap<>();
@@ -133,10 +138,14 @@ public final class TaffrailConverter implements Converter, Versioned {
         if (columns != null) {
             return convert(columns, ExactJson.parse(data));
         }
+        String text = isKey ? StoredRecords.text(data) : null;
+        if (text != null && !JSON_KEY.matcher(text.strip()).matches()) {
+            return new SchemaAndValue(Schema.OPTIONAL_STRING_SCHEMA, text);
+        }
         try {
             return json.toConnectData(topic, data);
         } catch (DataException notJson) {
-            String text = isKey ? StoredRecords.text(data) : null;
+
             if (text == null) {
                 throw notJson;
             }

@@ -64,6 +64,22 @@ class TaffrailConverterTest {
         assertThatThrownBy(() -> read(bytes("{broken"))).isInstanceOf(DataException.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"12 Main St", "true-north", "2026-03-01", "[1] b"})
+    void aKeyThatOnlyStartsLikeJsonIsText(String key) {
+        assertThat(converter(true, Map.of()).toConnectData("orders", bytes(key)).value())
+                .isEqualTo(key);
+    }
+
+    @Test
+    void aWidenedKeyKeepsItsSchema() {
+        converter(true, Map.of("format", "avro")).fromConnectData("orders", Schema.INT32_SCHEMA, 1);
+        converter(true, Map.of("format", "avro"))
+                .fromConnectData("orders", Schema.INT64_SCHEMA, 1L);
+
+        assertThat(registry.schema(1).text()).isEqualTo(registry.schema(2).text());
+    }
+
     @Test
     void columnsTypePlainJson() {
         TaffrailConverter typed = converter(false, Map.of("columns", "{\"total\":\"long\"}"));

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,6 +47,11 @@ final class Pipeline {
             paramLabel = "SETTING=VALUE",
             description = "A connector setting, which overrides the generated one. Repeatable.")
     private Map<String, String> overrides = new LinkedHashMap<>();
+
+    @Option(
+            names = "--resume",
+            description = "Continue from the position of a deleted connector with the same name.")
+    private boolean resumes;
 
     private String name = "";
     private @Nullable Map<String, String> stored;
@@ -93,6 +99,11 @@ final class Pipeline {
                     new ConnectorSecrets(template.secrets())
                             .maskText(result.path("error").asString(), secrets));
         }
+        if (stored == null && result.path("resumed").asBoolean(false) && !resumes) {
+            throw new CommandFailure(
+                    "A deleted connector named %s has left its position, so earlier data would not be copied. Choose another --name, or add --resume to continue from there."
+                            .formatted(name));
+        }
         return result;
     }
 
@@ -124,11 +135,11 @@ final class Pipeline {
         for (String setting : template.identity()) {
             if (!Objects.equals(before.get(setting), template.settings().get(setting))) {
                 throw new CommandFailure(
-                        "Connector %s exists with another %s. Choose another --name for a new pipeline. If only an address has changed, delete the connector first, which keeps its position."
+                        "Connector %s exists with another %s. Choose another --name for a new pipeline. If only an address has changed, delete the connector and add --resume."
                                 .formatted(name, setting));
             }
         }
-        template.secrets().stream()
+        Stream.concat(template.secrets().stream(), Stream.of(SinkCommand.KEYS_MATCH))
                 .filter(before::containsKey)
                 .forEach(each -> template.settings().putIfAbsent(each, before.get(each)));
     }

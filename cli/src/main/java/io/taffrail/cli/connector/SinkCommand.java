@@ -36,6 +36,9 @@ final class SinkCommand implements Callable<Integer> {
 
     static final String TRANSFORM = "io.taffrail.connect.TableRow";
 
+    /** What an earlier sample has shown, so a repeated command keeps it. */
+    static final String KEYS_MATCH = "transforms.row.keys.match";
+
     private static final int MISMATCHES_SHOWN = 5;
 
     @Mixin private TargetCluster cluster = new TargetCluster();
@@ -101,6 +104,9 @@ final class SinkCommand implements Callable<Integer> {
         }
         JsonNode checked = pipeline.check(template, "sink", Map.of("columns", columns));
         template.set("transforms.row.columns", checked.path("setting").asString());
+        if (!checked.path("keys_match").asBoolean(true)) {
+            template.set(KEYS_MATCH, "false");
+        }
         reportMismatches(checked);
         if (pipeline.confirm(template, keepsUnread ? "keep unread" : "")) {
             if (keepsUnread) {

@@ -106,4 +106,13 @@ source postgres://app@db/shop a,b | with spaces
                 .hasSize(2)
                 .allMatch(each -> each.contains("\"connection.password\""));
     }
+
+    @Test
+    void aDeletedConnectorsPositionIsUsedOnlyOnRequest() {
+        worker.knows(
+                CHECK, "{\"setting\":\"{}\",\"columns\":\"{}\",\"records\":0,\"resumed\":true}");
+
+        assertThat(run(SINK).output()).contains("--resume");
+        assertThat(run(SINK + " --resume").exitCode()).isZero();
+    }
 }

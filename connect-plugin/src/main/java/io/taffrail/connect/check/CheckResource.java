@@ -13,7 +13,9 @@ import jakarta.ws.rs.Produces;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -76,8 +78,28 @@ public final class CheckResource {
             } else {
                 MySqlSourceCheck.run(source.getClassLoader(), connector, request.tables());
             }
-            return Map.of("connection_settings", worker.connection().keySet());
+            return Map.of(
+                    "connection_settings",
+                    worker.connection().keySet(),
+                    "resumed",
+                    hasHistory(connector));
         });
+    }
+
+    /** A source that has run has one of these topics. */
+    private boolean hasHistory(Map<String, String> connector) {
+        String heartbeats =
+                connector.get("topic.heartbeat.prefix") + "." + connector.get("topic.prefix");
+        try (var consumer =
+                new KafkaConsumer<>(
+                        worker.clientSettings("consumer", connector),
+                        new ByteArrayDeserializer(),
+                        new ByteArrayDeserializer())) {
+            return consumer.listTopics()
+                    .containsKey(
+                            connector.getOrDefault(
+                                    "schema.history.internal.kafka.topic", heartbeats));
+        }
     }
 
     private static Map<String, Object> respond(Supplier<Map<String, Object>> check) {

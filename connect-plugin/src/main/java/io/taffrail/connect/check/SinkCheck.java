@@ -54,7 +54,19 @@ record SinkCheck(Destination destination, StoredRecords stored, TopicSample samp
                                     TypeNotation.scalar(each.getValue()));
         }
         types = ColumnNames.valid(existing, types.map(table.dialect()::column), table.dialect());
-        var rows = new Rows(table, stored, new RowSettings(types, given.key(), given.isOnlyTask()));
+        var assumed =
+                new Rows(
+                        table,
+                        stored,
+                        new RowSettings(types, given.key(), true, given.isOnlyTask()));
+        boolean keysMatch =
+                given.keysMatch()
+                        && sample.records().stream().allMatch(record -> hasOwnKey(assumed, record));
+        var rows =
+                new Rows(
+                        table,
+                        stored,
+                        new RowSettings(types, given.key(), keysMatch, given.isOnlyTask()));
         chosen.forEach((path, type) -> requireApplied(rows.columns(), path, type));
         List<String> mismatches = new ArrayList<>();
         for (SinkRecord record : sample.records()) {
@@ -72,7 +84,19 @@ record SinkCheck(Destination destination, StoredRecords stored, TopicSample samp
                 "records",
                 sample.records().size(),
                 "mismatches",
-                mismatches);
+                mismatches,
+                "keys_match",
+                keysMatch,
+                "resumed",
+                sample.isResumed());
+    }
+
+    private boolean hasOwnKey(Rows rows, SinkRecord record) {
+        try {
+            return rows.hasKeyOf(record, Rows.value(stored, record).json());
+        } catch (RecordMismatch reportedLater) {
+            return true;
+        }
     }
 
     private Fields sampled() {

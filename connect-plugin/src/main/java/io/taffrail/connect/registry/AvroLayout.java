@@ -52,15 +52,16 @@ final class AvroLayout {
      */
     record Part(Object schema, Writer writer) {}
 
-    private final boolean isAllNullable;
+    private final boolean isValue;
     private final Map<Schema, Part> defined = new HashMap<>();
     private final Set<String> names = new HashSet<>();
 
     /**
-     * @param isAllNullable makes a column that is added or dropped a compatible change
+     * @param isValue all fields of a value are nullable, which makes a column that is added or
+     *     dropped a compatible change
      */
-    AvroLayout(boolean isAllNullable) {
-        this.isAllNullable = isAllNullable;
+    AvroLayout(boolean isValue) {
+        this.isValue = isValue;
     }
 
     Part root(Schema schema) {
@@ -116,7 +117,8 @@ final class AvroLayout {
     private Part plain(Schema schema, String path) {
         return switch (schema.type()) {
             case BOOLEAN -> new Part("boolean", (value, out) -> out.writeBoolean((Boolean) value));
-            case INT8, INT16, INT32 -> new Part("int", INTEGER);
+            // A widened key column must keep its schema id, or compaction would see another key.
+            case INT8, INT16, INT32 -> new Part(isValue ? "int" : "long", INTEGER);
             case INT64 -> new Part("long", INTEGER);
             case FLOAT32 -> new Part("float", (value, out) -> out.writeFloat((Float) value));
             case FLOAT64 -> new Part("double", (value, out) -> out.writeDouble((Double) value));
@@ -193,7 +195,7 @@ final class AvroLayout {
 
     private Part member(Schema schema, String path) {
         Part part = of(schema, path);
-        if (!isAllNullable && !schema.isOptional()) {
+        if (!isValue && !schema.isOptional()) {
             return new Part(
                     part.schema(),
                     (value, out) ->

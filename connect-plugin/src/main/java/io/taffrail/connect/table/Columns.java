@@ -6,11 +6,12 @@ import io.taffrail.connect.type.DeclaredType;
 import io.taffrail.connect.type.InferredTypes;
 import io.taffrail.connect.type.Mapping;
 import io.taffrail.connect.type.RecordMismatch;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -22,37 +23,40 @@ import tools.jackson.databind.JsonNode;
  */
 final class Columns {
 
+    private static final int MAPPINGS_MAX = 100;
+
     private final Destination destination;
     private final boolean mayAdd;
     private final Set<DeclaredType> included = new HashSet<>();
     private Fields written;
-    private Mapping mapping;
+    private Set<String> reserved;
+
+    /** By the reserved columns that a record omits. */
+    private final Map<List<String>, Mapping> mappings = new HashMap<>();
 
     Columns(Destination destination, Table table, Fields configured, boolean mayAdd) {
         this.destination = destination;
         this.mayAdd = mayAdd;
         // A record replaces its row, so a column that it lacks becomes null.
-        this.written =
-                extend(
-                        table.columns().only(name -> !table.reserved().contains(name)),
-                        table,
-                        configured);
+        this.written = extend(table.columns(), table, configured);
         ColumnNames.require(table.columns(), written, destination.dialect());
-        this.mapping = mapping(written);
+        this.reserved = table.reserved();
     }
 
     Fields types() {
         return written;
     }
 
-    Schema schema() {
-        return mapping.schema();
-    }
-
     Struct convert(JsonNode row, @Nullable DeclaredType declared) {
         if (declared == null || included.contains(declared)) {
             try {
-                return struct(mapping, row);
+                if (mappings.size() > MAPPINGS_MAX) {
+                    mappings.clear();
+                }
+                return struct(
+                        mappings.computeIfAbsent(
+                                omitted(reserved, row), names -> mapping(written, names)),
+                        row);
             } catch (RecordMismatch e) {
                 if (!e.isUnknownField()) {
                     throw e;
@@ -69,11 +73,12 @@ final class Columns {
                         table,
                         mayAdd ? needed : table.columns().only(needed.byName()::containsKey));
         ColumnNames.require(table.columns(), wider, destination.dialect());
-        Mapping next = mapping(wider);
+        Mapping next = mapping(wider, omitted(table.reserved(), row));
         // A rejected record adds no column.
         Struct struct = struct(next, row);
         written = wider;
-        mapping = next;
+        reserved = table.reserved();
+        mappings.clear();
         if (declared != null) {
             included.add(declared);
         }
@@ -85,8 +90,13 @@ final class Columns {
                 .plus(needed.map(destination.dialect()::column));
     }
 
-    private Mapping mapping(Fields fields) {
-        return new Mapping(fields, destination.dialect(), "Row");
+    private static List<String> omitted(Set<String> reserved, JsonNode row) {
+        return reserved.stream().filter(name -> !row.has(name)).toList();
+    }
+
+    private Mapping mapping(Fields fields, List<String> omitted) {
+        return new Mapping(
+                fields.only(name -> !omitted.contains(name)), destination.dialect(), "Row");
     }
 
     private static Struct struct(Mapping mapping, JsonNode row) {

@@ -11,7 +11,7 @@ import org.apache.kafka.common.config.ConfigException;
 public interface Destination {
 
     /**
-     * @param reserved the columns that are written only once a record has them, such as those with
+     * @param reserved the columns that are written only if the record has them, such as those with
      *     a default
      * @param keys the sets of columns that are unique
      */

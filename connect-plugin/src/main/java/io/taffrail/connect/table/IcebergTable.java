@@ -94,6 +94,10 @@ final class IcebergTable implements Destination {
                                                                 "toJson",
                                                                 null,
                                                                 schema));
+                        if (json.findValues("required").stream().anyMatch(JsonNode::asBoolean)) {
+                            throw new ConfigException(
+                                    "It has required columns, which the sink would make optional. Drop their NOT NULL, or choose another --table.");
+                        }
                         return Optional.of(new Table((Fields) column(json), Set.of(), Set.of()));
                     }
                 });

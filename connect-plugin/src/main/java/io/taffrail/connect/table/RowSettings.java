@@ -15,12 +15,14 @@ import org.apache.kafka.common.config.ConfigException;
  *
  * @param columns the types of the columns that the table does not have yet
  * @param key the columns that identify a row; empty for one row per record
+ * @param keysMatch whether a record's key has the values of those columns
  * @param isOnlyTask several tasks could choose different types for a new column
  */
-public record RowSettings(Fields columns, List<String> key, boolean isOnlyTask) {
+public record RowSettings(Fields columns, List<String> key, boolean keysMatch, boolean isOnlyTask) {
 
     private static final String COLUMNS = "columns";
     private static final String KEY = "key.fields";
+    private static final String KEYS_MATCH = "keys.match";
 
     public static final ConfigDef DEFINITION =
             new ConfigDef()
@@ -35,7 +37,13 @@ public record RowSettings(Fields columns, List<String> key, boolean isOnlyTask) 
                             Type.LIST,
                             "",
                             Importance.HIGH,
-                            "The columns that identify a row in PostgreSQL. By default, each record is a row.");
+                            "The columns that identify a row in PostgreSQL. By default, each record is a row.")
+                    .define(
+                            KEYS_MATCH,
+                            Type.BOOLEAN,
+                            true,
+                            Importance.MEDIUM,
+                            "If true, a record's key must have the values of key.fields. If false, tombstones are rejected.");
 
     public static RowSettings of(Map<String, ?> transform, Map<String, String> connector) {
         for (String converter : List.of("key.converter", "value.converter", "header.converter")) {
@@ -55,6 +63,7 @@ public record RowSettings(Fields columns, List<String> key, boolean isOnlyTask) 
         return new RowSettings(
                 TypeNotation.parse(parsed.getString(COLUMNS)),
                 parsed.getList(KEY),
+                parsed.getBoolean(KEYS_MATCH),
                 connector.getOrDefault("tasks.max", "1").strip().equals("1"));
     }
 }

@@ -50,15 +50,16 @@ public final class Rows {
 
     private final StoredRecords stored;
     private final boolean isKeyed;
+    private final boolean keysMatch;
     private final List<String> primaryKey;
     private final Fields metadata;
     private final Columns columns;
     private @Nullable Schema keySchema;
-    private @Nullable SinkRecord lastWithKey;
 
     public Rows(Destination destination, StoredRecords stored, RowSettings settings) {
         boolean canUpdate = destination.dialect() == Dialect.POSTGRES;
         this.stored = stored;
+        this.keysMatch = settings.keysMatch();
         this.isKeyed = !settings.key().isEmpty();
         if (isKeyed && !canUpdate) {
             throw new ConfigException("Iceberg's sink only appends rows, so it takes no key.");
@@ -104,20 +105,27 @@ public final class Rows {
                             .within(name);
                 }
             }
+            if (isDeletion && !keysMatch) {
+                throw new RecordMismatch(
+                        "a tombstone cannot identify its row, because the records' keys differ from the table's. Use --key "
+                                + KEY);
+            }
+            if (!isDeletion && keysMatch && !hasKeyOf(record, json)) {
+                throw new RecordMismatch(
+                        "the record's key differs from its fields "
+                                + primaryKey
+                                + ". Repeat the sink command to accept such records, but no tombstones");
+            }
             Struct row = columns.convert(json, value.declared());
             Struct key = primaryKey.isEmpty() ? null : keyOf(row);
-            if (isDeletion) {
-                requireMatchingKeys();
-            } else if (isKeyed && record.key() != null) {
-                lastWithKey = record;
-            }
+
             // The JDBC sink fails on repeated headers, and needs a schema even for a deletion.
             return record.newRecord(
                     record.topic(),
                     record.kafkaPartition(),
                     keySchema,
                     key,
-                    columns.schema(),
+                    row.schema(),
                     isDeletion ? null : row,
                     record.timestamp(),
                     new ConnectHeaders());
@@ -190,6 +198,8 @@ public final class Rows {
             row.setAll(
                     ((ObjectNode) ExactJson.parse(text.getBytes(StandardCharsets.UTF_8)))
                             .retain(fields));
+        } else if (text != null && fields.size() == 1 && text.startsWith("\"")) {
+            row.set(fields.getFirst(), ExactJson.parse(text.getBytes(StandardCharsets.UTF_8)));
         } else if (fields.size() == 1) {
             row.put(fields.getFirst(), text);
         }
@@ -200,21 +210,23 @@ public final class Rows {
      * If records have the key of a customer and rows that of an order, a tombstone would delete an
      * unrelated row.
      */
-    private void requireMatchingKeys() {
-        if (lastWithKey == null) {
-            return;
+    public boolean hasKeyOf(SinkRecord record, JsonNode value) {
+        try {
+            return !isKeyed
+                    || record.key() == null
+                    || deletedKey(record)
+                            .json()
+                            .propertyStream()
+                            .allMatch(each ->
+                                    !value.hasNonNull(each.getKey())
+                                            || each.getValue()
+                                                    .asString("")
+                                                    .equals(
+                                                            value.path(each.getKey())
+                                                                    .asString("")));
+        } catch (RecordMismatch unreadableKey) {
+            return false;
         }
-        JsonNode value = value(stored, lastWithKey).json();
-        deletedKey(lastWithKey)
-                .json()
-                .forEachEntry((name, ofKey) -> {
-                    if (!ofKey.asString("").equals(value.path(name).asString(""))) {
-                        throw new RecordMismatch(
-                                        "a tombstone cannot identify its row, because this field differs from the records' keys. Use --key "
-                                                + KEY)
-                                .within(name);
-                    }
-                });
     }
 
     private Struct keyOf(Struct row) {

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 final class ExactValues {
 
     /** Keeps a number such as 1e999999999 from being expanded. */
-    private static final int DIGITS_MAX = 1_000;
+    static final int DIGITS_MAX = 1_000;
 
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
@@ -116,7 +116,12 @@ final class ExactValues {
     }
 
     private static @Nullable String string(Scalar type, JsonNode value) {
-        String text = value.isString() || value.isBinary() ? value.asString() : value.toString();
+        String text =
+                value.isNumber()
+                        ? number(value).toPlainString()
+                        : value.isString() || value.isBinary()
+                                ? value.asString()
+                                : value.toString();
         return type.precision() == 0 || text.codePointCount(0, text.length()) <= type.precision()
                 ? text
                 : null;

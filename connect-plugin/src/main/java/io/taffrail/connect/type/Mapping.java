@@ -57,23 +57,28 @@ public final class Mapping {
      * @throws RecordMismatch if anything would be changed or dropped
      */
     public @Nullable Object convert(JsonNode value) {
-        requireStorableText(value);
+        requireStorable(value);
         return convert(type, schema, value);
     }
 
-    private void requireStorableText(JsonNode value) {
+    private void requireStorable(JsonNode value) {
         if (value.isString()
                 ? !dialect.canStore(value.stringValue())
                 : value.isObject() && !value.propertyNames().stream().allMatch(dialect::canStore)) {
             throw new RecordMismatch(
                     "the text has a NUL character or half a surrogate pair, which cannot be stored");
         }
+        if (value.isBigDecimal()
+                && Math.abs((long) value.decimalValue().scale()) > ExactValues.DIGITS_MAX) {
+            throw new RecordMismatch(
+                    "the number has more than " + ExactValues.DIGITS_MAX + " digits");
+        }
         if (value.isArray()) {
-            value.forEach(this::requireStorableText);
+            value.forEach(this::requireStorable);
         }
         for (Map.Entry<String, JsonNode> field : value.properties()) {
             try {
-                requireStorableText(field.getValue());
+                requireStorable(field.getValue());
             } catch (RecordMismatch e) {
                 throw e.within(field.getKey());
             }

@@ -48,7 +48,7 @@ class SinkCheckTest {
                         destination,
                         new StoredRecords(new RegistryLink(Map.of())),
                         new TopicSample(records, isResumed))
-                .run(new RowSettings(Fields.NONE, List.of(), true), chosen);
+                .run(new RowSettings(Fields.NONE, List.of(), true, true), chosen);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.taffrail.connect.table.Destination.Table;
 import io.taffrail.connect.type.ColumnType.Fields;
 import io.taffrail.connect.type.Dialect;
 import io.taffrail.connect.type.RecordMismatch;
+import io.taffrail.connect.type.Scalar;
 import io.taffrail.schema.SchemaType;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -36,13 +37,15 @@ class RowsTest {
 
     @AutoClose private final MemoryRegistry registry = new MemoryRegistry();
 
+    private boolean keysMatch = true;
+
     RowsTest() throws IOException {}
 
     private Rows rows(Dialect dialect, Table table, boolean isOnlyTask, String... key) {
         return new Rows(
                 new Known(dialect, Optional.ofNullable(table)),
                 new StoredRecords(new RegistryLink(registry.settings())),
-                new RowSettings(Fields.NONE, List.of(key), isOnlyTask));
+                new RowSettings(Fields.NONE, List.of(key), keysMatch, isOnlyTask));
     }
 
     private Rows withColumn(String type) {
@@ -92,6 +95,7 @@ timestamp with time zone | 1772323200
 timestamp(0) without time zone | '2026-03-01T00:00:00.5'
 timestamp without time zone | '2026-03-01T00:00:00+01:00'
 date | '2026-02-30'
+jsonb | [1e999999]
 money | 1.005
 """)
     void aValueThatItsColumnWouldChangeIsRejectedWithItsPlace(String type, String value) {
@@ -111,6 +115,7 @@ bigint | '-9223372036854775808' | -9223372036854775808
 numeric | 0.1234567890123456789012 | 0.1234567890123456789012
 numeric(4,2) | 7 | 7.00
 double precision | 0.10000000000000001 | 0.1
+text | 0.00000001 | 0.00000001
 text | 12.50 | 12.50
 jsonb | [12345678901234567.89] | [12345678901234567.89]
 timestamp with time zone | '2026-03-01T01:00:00.000001+01:00' | 2026-03-01T00:00:00.000001Z
@@ -175,7 +180,7 @@ timestamp without time zone | '1969-12-31T23:59:59.999999' | -1
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"17", "{'id':17}"})
+    @ValueSource(strings = {"17", "{'id':17}", "'17'"})
     void aTombstoneDeletesTheRowOfItsKey(String key) {
         Rows rows = rows(Dialect.POSTGRES, null, true, "id");
         SinkRecord written = rows.convert(record(key, bytes("{'id':17}")));
@@ -188,11 +193,32 @@ timestamp without time zone | '1969-12-31T23:59:59.999999' | -1
 
     @Test
     void aTombstoneDeletesNothingIfKeysMeanSomethingElse() {
-        Rows rows = rows(Dialect.POSTGRES, null, true, "id");
-        rows.convert(record("17", bytes("{'id':1}")));
+        assertThatThrownBy(() -> row(rows(Dialect.POSTGRES, null, true, "id"), "{'id':1}"))
+                .hasMessageContaining("key differs");
+        keysMatch = false;
 
-        assertThatThrownBy(() -> rows.convert(record("17", null)))
+        assertThat(row(rows(Dialect.POSTGRES, null, true, "id"), "{'id':1}").get("id"))
+                .isEqualTo(1L);
+        assertThatThrownBy(
+                        () -> rows(Dialect.POSTGRES, null, true, "id").convert(record("17", null)))
                 .hasMessageContaining("cannot identify its row");
+    }
+
+    @Test
+    void aColumnWithADefaultIsWrittenExactlyIfTheRecordHasIt() {
+        Rows rows =
+                rows(
+                        Dialect.POSTGRES,
+                        new Table(
+                                new Fields(Map.of("v", Scalar.STRING)),
+                                Set.of("v"),
+                                Set.of(Set.of("_kafka_key"))),
+                        true,
+                        "_kafka_key");
+
+        assertThat(row(rows, "{'v':null}").schema().field("v")).isNotNull();
+        assertThat(row(rows, "{'v':'a'}").get("v")).isEqualTo("a");
+        assertThat(row(rows, "{}").schema().field("v")).isNull();
     }
 
     @Test
