@@ -53,6 +53,8 @@ final class StreamsSequence {
             threads.add(started(i));
         }
         join(0);
+        // Kafka forgets the task offsets and partition counts of the join that creates a group.
+        join(0);
         for (int i = 0; i < STEPS; i++) {
             step(random.nextInt(2 + seed % (THREADS - 1)));
         }
@@ -64,10 +66,13 @@ final class StreamsSequence {
         return steps;
     }
 
+    /** The assignor breaks ties in the order of a hash table, in which these ids never collide. */
     private StreamsGroupHeartbeatRequestData started(int number) {
+        boolean wasFirstId =
+                number < threads.size() && threads.get(number).memberId().startsWith("a");
         return new StreamsGroupHeartbeatRequestData()
                 .setGroupId(prefix + seed)
-                .setMemberId("m" + number + "." + steps.size())
+                .setMemberId((wasFirstId ? "q" : "a") + number)
                 .setInstanceId(number == 1 ? "static" : null)
                 .setEndpointInformationEpoch(-1)
                 .setActiveTasks(List.of())
@@ -116,7 +121,8 @@ final class StreamsSequence {
                                     request.setActiveTasks(null)
                                             .setStandbyTasks(null)
                                             .setWarmupTasks(null));
-            case 5 -> invalid(number);
+            // Kafka loses the target of a static member when it rejects an impostor.
+            case 5 -> invalid(thread.instanceId() == null ? number : 0);
             case 6, 7 -> commit(thread);
             case 8 -> describe();
             default -> send("heartbeat", thread, _ -> {});

@@ -22,4 +22,16 @@ class ConformanceTest {
         assertThat(report.unexplained()).isEmpty();
         assertThat(report.steps()).isGreaterThan(5_000);
     }
+
+    /** These results are from Kafka 4.4.0. */
+    @Test
+    void generatedStreamsHeartbeatsHaveTheResultsOfKafka() throws Exception {
+        var report =
+                Conformance.compareStreamsGroups(
+                        Node.shared().bootstrapServers(),
+                        RECORDED.resolveSibling("kafka-streams.txt"));
+
+        assertThat(report.unexplained()).isEmpty();
+        assertThat(report.steps()).isGreaterThan(1_000);
+    }
 }
