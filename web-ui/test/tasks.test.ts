@@ -1,5 +1,9 @@
+import { createElement } from "react";
+import { flushSync } from "react-dom";
+import { createRoot } from "react-dom/client";
 import { expect, test } from "vitest";
-import type { GroupMember } from "../src/api/types";
+import type { GroupDetail, GroupMember } from "../src/api/types";
+import { GroupTasks } from "../src/pages/groups/GroupTasks";
 import { taskRows } from "../src/pages/groups/tasks";
 
 function thread(endpoint: string | null, active: string[], standby: string[]): GroupMember {
@@ -15,4 +19,15 @@ test("each task lists its active and standby instances, in numeric order", () =>
     ["0_10", "a:80", undefined],
     ["1_0", undefined, "a:80"],
   ]);
+});
+
+test("the panel counts the threads of a process as one instance", () => {
+  const members: GroupDetail["members"] = { one: thread("a:80", ["0_0"], []), two: thread("a:80", ["0_1"], []) };
+  const page = document.createElement("div");
+  const root = createRoot(page);
+  flushSync(() => root.render(createElement(GroupTasks, { group: { group: "app", members } as GroupDetail })));
+  const text = page.textContent;
+  root.unmount();
+
+  expect(text).toMatch(/2 tasks on 1 instance.*0_0.*a:80.*0_1.*a:80/);
 });

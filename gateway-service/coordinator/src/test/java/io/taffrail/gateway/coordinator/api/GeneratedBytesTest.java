@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Kafka's classes write the coordinators' records, compressed batches and the requests between
- * nodes. An upgrade of Kafka must not change these bytes. The file has what version 4.3.1 wrote.
+ * nodes. An upgrade of Kafka must not change these bytes. Each file has what its version wrote.
  */
 class GeneratedBytesTest {
     private static final HexFormat HEX = HexFormat.of();
@@ -37,7 +37,10 @@ class GeneratedBytesTest {
     private static final byte[] VALUE = "a value that repeats; ".repeat(5).getBytes(UTF_8);
 
     private static Stream<String> recorded() throws IOException {
-        return Files.readAllLines(Path.of("src/test/resources/kafka-4.3.1-bytes.txt")).stream();
+        Path resources = Path.of("src/test/resources");
+        return Stream.concat(
+                Files.readAllLines(resources.resolve("kafka-4.3.1-bytes.txt")).stream(),
+                Files.readAllLines(resources.resolve("kafka-4.4.0-bytes.txt")).stream());
     }
 
     static Stream<String> messages() throws IOException {
