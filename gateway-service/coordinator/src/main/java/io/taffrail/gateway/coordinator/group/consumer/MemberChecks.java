@@ -38,7 +38,7 @@ public final class MemberChecks {
             return instanceId == null
                             || !hasInstanceId(member, instanceId)
                             || member.id().equals(heartbeat.memberId())
-                            || member.assignment().isAway()
+                            || member.isReplaceable()
                             || member.usesClassicProtocol()
                     ? null
                     : unreleased(heartbeat.memberId(), instanceId, member.id());
@@ -96,11 +96,7 @@ public final class MemberChecks {
         // nothing beyond the assignment in that response.
         boolean isLate =
                 received == member.assignment().previousEpoch()
-                        && heartbeat.owned() != null
-                        && member.assignment()
-                                .assigned()
-                                .partitions()
-                                .containsAll(heartbeat.owned());
+                        && heartbeat.ownsOnly(member.assignment().assigned().partitions());
         return received == member.epoch() || isLate
                 ? null
                 : fenced("smaller", received, member.epoch());

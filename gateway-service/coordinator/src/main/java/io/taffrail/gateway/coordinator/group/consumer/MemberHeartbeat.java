@@ -31,4 +31,10 @@ public interface MemberHeartbeat {
     default boolean isLeave() {
         return memberEpoch() == LEAVE || memberEpoch() == LEAVE_STATIC;
     }
+
+    /** Whether it reports what it owns, and that is part of this assignment. */
+    default boolean ownsOnly(PartitionSet assigned) {
+        PartitionSet owned = owned();
+        return owned != null && assigned.containsAll(owned);
+    }
 }

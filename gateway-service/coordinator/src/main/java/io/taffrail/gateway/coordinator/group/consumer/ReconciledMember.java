@@ -18,4 +18,9 @@ public interface ReconciledMember {
     default boolean usesClassicProtocol() {
         return false;
     }
+
+    /** Whether another member can join with its instance id. */
+    default boolean isReplaceable() {
+        return assignment().isAway();
+    }
 }

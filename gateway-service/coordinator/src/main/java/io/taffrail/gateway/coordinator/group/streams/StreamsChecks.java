@@ -95,7 +95,7 @@ final class StreamsChecks {
                 && !sent.equals(plan.topology())) {
             return new Rejection(
                     ErrorCode.INVALID_REQUEST,
-                    "the topology differs from that of group %s, which cannot be updated: use another application.id, or stop all instances and run the application once with group.protocol=classic"
+                    "the topology differs from that of group %s, which cannot be updated: stop all instances, and either delete the group with its offsets or run the application once with group.protocol=classic"
                             .formatted(beat.groupId()));
         }
         if (member == null || beat.owned() == null || plan.problem() != null) {

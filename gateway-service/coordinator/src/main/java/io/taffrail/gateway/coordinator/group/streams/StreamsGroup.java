@@ -163,6 +163,21 @@ public final class StreamsGroup implements ReconciledGroup<StreamsMember> {
         return topology.heapBytes() + memberBytes;
     }
 
+    /** The heap of the first assignment, or of one task while its size is unknown; afterwards 0. */
+    long awaitedTaskBytes() {
+        int taskCount = Math.max(1, plan == null ? 0 : plan.taskCount());
+        return targetedTaskCount > 0
+                ? 0
+                : (long) TASK_BYTES * taskCount * (1L + inputs().standbyCount());
+    }
+
+    /** Static members that keep restarting never leave the group empty. */
+    void endShutdownIfAllStopped() {
+        if (members().stream().allMatch(StreamsMember::isReplaceable)) {
+            shutdownRequester = null;
+        }
+    }
+
     Collection<StreamsMember> members() {
         return members.values();
     }
@@ -255,13 +270,22 @@ public final class StreamsGroup implements ReconciledGroup<StreamsMember> {
         }
         StreamsMember before = members.get(beat.memberId());
         if (before != null && !beat.isLeave()) {
+            // Offsets are hints, and only a join reserves memory for them.
+            int countMax =
+                    beat.isJoin()
+                            ? Integer.MAX_VALUE
+                            : Math.max(before.offsets().size(), 2 * before.tasks().size());
             var now =
                     new StreamsMember(
                             before.id(),
                             before.profile(),
                             before.assignment(),
-                            Objects.requireNonNullElse(beat.offsets(), before.offsets()),
-                            Objects.requireNonNullElse(beat.endOffsets(), before.endOffsets()));
+                            beat.offsets() == null
+                                    ? before.offsets()
+                                    : beat.offsets().stream().limit(countMax).toList(),
+                            beat.endOffsets() == null
+                                    ? before.endOffsets()
+                                    : beat.endOffsets().stream().limit(countMax).toList());
             members.put(now.id(), now);
             memberBytes += now.unwrittenBytes() - before.unwrittenBytes();
         }

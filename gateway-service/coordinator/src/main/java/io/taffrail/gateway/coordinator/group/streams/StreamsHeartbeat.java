@@ -6,6 +6,7 @@ import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.consumer.MemberHeartbeat;
 import io.taffrail.gateway.coordinator.group.streams.StreamsProfile.UserEndpoint;
 import io.taffrail.gateway.coordinator.group.topology.TaskOffset;
+import io.taffrail.gateway.coordinator.group.topology.TaskRole;
 import io.taffrail.gateway.coordinator.group.topology.Topology;
 import java.util.List;
 import java.util.Map;
@@ -36,18 +37,23 @@ public record StreamsHeartbeat(
         int endpointsEpoch,
         boolean requestsShutdown)
         implements StreamsRequest<StreamsHeartbeatResult>, MemberHeartbeat {
-    /** Null for a member in steady operation, which can report offsets for its new tasks. */
+    /** A lost response may have promoted the standbys that it reports. */
+    @Override
+    public boolean ownsOnly(PartitionSet assigned) {
+        return owned != null
+                && owned.minus(assigned)
+                        .where((key, p) -> !assigned.contains(TaskRole.ACTIVE.key(key), p))
+                        .isEmpty();
+    }
+
+    /**
+     * Null for a member in steady operation. A group's first tasks can come long after its joins.
+     */
     public @Nullable Growth growth(@Nullable GroupMembership group) {
-        StreamsMember member = group instanceof StreamsGroup ours ? ours.member(memberId) : null;
+        long taskBytes = group instanceof StreamsGroup ours ? ours.awaitedTaskBytes() : 0;
         int offsetCount = offsets == null ? 0 : offsets.size();
         int endCount = endOffsets == null ? 0 : endOffsets.size();
-        boolean isSteady =
-                member == null
-                        || (tags == null
-                                && endpoint == null
-                                && rackId == null
-                                && Math.max(offsetCount, endCount)
-                                        <= member.offsets().size() + member.tasks().size());
+        boolean isSteady = taskBytes == 0 && tags == null && endpoint == null && rackId == null;
         if (isLeave() || (!isJoin() && isSteady)) {
             return null;
         }
@@ -55,6 +61,7 @@ public record StreamsHeartbeat(
         long topologyBytes =
                 topology == null || group instanceof StreamsGroup ? 0 : topology.heapBytes();
         return new Growth(
-                group != null, topologyBytes + StreamsMember.ELEMENT_BYTES * elementCount);
+                group != null,
+                taskBytes + topologyBytes + StreamsMember.ELEMENT_BYTES * elementCount);
     }
 }

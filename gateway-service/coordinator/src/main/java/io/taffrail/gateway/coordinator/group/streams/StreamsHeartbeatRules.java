@@ -41,7 +41,7 @@ final class StreamsHeartbeatRules {
         boolean needsRebalance = before == null || profile.needsRebalanceAfter(before.profile());
         StreamsTargets.advance(group, needsRebalance ? profile : null, settings, turn);
         var joined = new MemberJoined(group.id(), beat.memberId(), profile);
-        if (before != null && before.assignment().isAway()) {
+        if (before != null && before.isReplaceable()) {
             StreamsSessions.replace(group, before, joined, turn);
         } else if (before == null || !before.profile().equals(profile)) {
             turn.write(joined);

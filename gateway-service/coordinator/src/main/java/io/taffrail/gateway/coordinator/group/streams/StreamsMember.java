@@ -2,6 +2,7 @@ package io.taffrail.gateway.coordinator.group.streams;
 
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.consumer.CurrentAssignment;
+import io.taffrail.gateway.coordinator.group.consumer.MemberHeartbeat;
 import io.taffrail.gateway.coordinator.group.consumer.ReconciledMember;
 import io.taffrail.gateway.coordinator.group.topology.TaskOffset;
 import java.util.List;
@@ -33,5 +34,11 @@ public record StreamsMember(
 
     long unwrittenBytes() {
         return (long) ELEMENT_BYTES * (offsets.size() + endOffsets.size() + profile.tags().size());
+    }
+
+    /** Epoch 0 remains only if a takeover has interrupted its join or its replacement. */
+    @Override
+    public boolean isReplaceable() {
+        return epoch() <= MemberHeartbeat.JOIN;
     }
 }

@@ -95,6 +95,7 @@ final class StreamsSessions {
     /** A static member has returned, and inherits its previous tasks. */
     static void replace(
             StreamsGroup group, StreamsMember former, MemberJoined joined, Turn<GroupEntry> turn) {
+        group.endShutdownIfAllStopped();
         PartitionSet target = group.target(former.id());
         deleteEntries(group, former.id(), turn);
         turn.write(joined);

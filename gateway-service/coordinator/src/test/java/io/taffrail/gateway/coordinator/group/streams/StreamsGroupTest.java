@@ -96,7 +96,8 @@ class StreamsGroupTest {
     }
 
     @Test
-    void aLostResponseIsRepeated() {
+    void aLostResponseIsRepeatedEvenIfItPromotedStandbys() {
+        standbyCount = 1;
         settle(a, b);
         b.send(-1);
         a.send(a.epoch);
@@ -204,6 +205,46 @@ class StreamsGroupTest {
         a.send(-1);
         assertThat(describe().targetEpoch()).isEqualTo(describe().epoch());
         assertThat(codes(a.join())).isEmpty();
+    }
+
+    @Test
+    void aShutdownEndsWhenAllStaticMembersHaveStopped() {
+        a.identity.setInstanceId("one");
+        b.identity.setInstanceId("two");
+        settle(a, b);
+        b.identity.setShutdownApplication(true);
+        b.send(-2);
+        a.send(-2);
+
+        assertThat(codes(a.join())).isEmpty();
+    }
+
+    @Test
+    void aStaticMemberReturnsAfterAnInterruptedReplacement() {
+        a.identity.setInstanceId("one");
+        a.join();
+        a.send(-2);
+        shard.machine().replay(new StreamsEntry.MemberAssigned(GROUP, "a", null));
+        b.identity.setInstanceId("one");
+        b.join();
+
+        assertThat(b.active()).hasSize(4);
+    }
+
+    @Test
+    void theFirstTasksNeedMemoryAndLaterOffsetsAreLimitedInstead() {
+        delayMs = 3_000;
+        a.join();
+        a.identity.setTaskOffsets(IntStream.range(0, 100).mapToObj(p -> offset(p)).toList());
+        var beat =
+                StreamsHeartbeatReader.read(
+                        a.identity.duplicate().setTopology(null).setMemberEpoch(1), "", "");
+        assertThat(beat.<Growth>fold(shard.machine()::growth, _ -> null)).isNotNull();
+
+        shard.advance(3_000);
+        settle(a);
+        assertThat(beat.<Growth>fold(shard.machine()::growth, _ -> null)).isNull();
+        assertThat(describe().members().getFirst().offsets()).hasSize(8);
     }
 
     @Test
