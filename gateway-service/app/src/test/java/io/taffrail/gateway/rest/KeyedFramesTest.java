@@ -65,6 +65,32 @@ class KeyedFramesTest {
         assertThat(values(topic)).containsExactly(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"\"idempotency_key\":\"é\"", "\"records\":[{\"value\":1}]", "\"typo\":1"})
+    void noOffsetIsCommittedPastAMalformedTransaction(String fault) throws Exception {
+        String name = "malformed" + fault.length();
+        http.post("/topics/" + name + "/records?mode=array", "[1,2]");
+        String frame =
+                "{\"type\":\"transaction\",%s,\"offsets\":{\"%s\":[{\"topic\":\"%<s\",\"partition\":0,\"offset\":%d}]}}";
+
+        try (var member =
+                SocketProbe.open(
+                        gateway,
+                        "/topics/%s/ws?group=%<s&ack=manual&from=earliest".formatted(name))) {
+            member.hear("record");
+            member.hear("record");
+            member.say("{\"type\":\"produce\",\"topic\":\"before\",\"records\":[{\"value\":1}]}");
+            member.say(frame.formatted(fault, name, 0));
+            member.say(frame.formatted("\"id\":\"next\"", name, 1));
+
+            assertThat(member.hear()).contains("produced");
+            assertThat(member.hear()).contains("\"status\":400");
+            assertThat(member.hear()).contains("\"status\":409");
+        }
+        assertThat(gateway.groups().committed(name).values()).containsExactly(0L);
+    }
+
     @Test
     void framesKeepTheirOrderAndAreReplayedUnderALowerSizeLimit() throws Exception {
         String frame = "{\"idempotency_key\":\"%d\",\"value\":%<d}";

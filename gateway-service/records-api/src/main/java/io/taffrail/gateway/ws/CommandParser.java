@@ -22,6 +22,7 @@ import io.taffrail.gateway.stream.RecordFilter;
 import io.taffrail.gateway.stream.RecordShape;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
+import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.TransactionReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -137,7 +138,19 @@ final class CommandParser {
                                         + " lag, nack, reject, renew, auth or ping");
             };
         } catch (IllegalArgumentException e) {
-            throw new Malformed(id, String.valueOf(e.getMessage()));
+            String why = String.valueOf(e.getMessage());
+            if (type.equals("produce") || type.equals("transaction")) {
+                return new Command.InvalidWrite(id, why, offsetsOnly(fields, bytes));
+            }
+            throw new Malformed(id, why);
+        }
+    }
+
+    private static AtomicWrite offsetsOnly(JsonFields fields, byte[] bytes) {
+        try {
+            return TransactionReader.read(bytes, null, fields.get("offsets"), 0);
+        } catch (IllegalArgumentException unreadable) {
+            return new AtomicWrite(List.of(), Map.of());
         }
     }
 

@@ -157,6 +157,7 @@ final class OperationsSession implements Session {
             case Command.Unsubscribe unsubscribe -> unsubscribe(unsubscribe.id());
             case Command.Produce produce -> producer.produce(produce);
             case Command.Transact transact -> producer.transact(transact);
+            case Command.InvalidWrite invalid -> producer.reject(invalid);
             case Command.WatchLag watch -> {
                 if (canOpen(watch.id())) {
                     lags.start(watch.id(), watch.group());

@@ -16,6 +16,7 @@ import io.taffrail.gateway.rest.write.WritePipeline;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.TopicRecord;
 import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Collection;
@@ -88,6 +89,15 @@ final class SocketProducer {
     /** The error keeps its place among the responses: a client without ids matches by position. */
     void reject(String id, Problem problem) {
         replies().add(ServerFrames.error(id, problem));
+    }
+
+    void reject(Command.InvalidWrite frame) {
+        replies()
+                .add(
+                        fail(frame.offsets(), new Rejection(ErrorCode.INVALID_REQUEST, frame.why()))
+                                .thenApply(_ ->
+                                        ServerFrames.error(
+                                                frame.id(), Problem.badRequest(frame.why()))));
     }
 
     /**
@@ -183,11 +193,16 @@ final class SocketProducer {
     }
 
     /** An invalid frame also takes its turn, so that later ones do not commit offsets past it. */
+    private CompletableFuture<CallResult<Written>> fail(AtomicWrite requested, Rejection why) {
+        return transactions()
+                .write(requested, _ -> failure(why), SocketProducer::failure)
+                .thenCompose(_ -> failure(why));
+    }
+
     private CompletableFuture<CallResult<Written>> write(
             AtomicWrite requested, CallResult<AtomicWrite> validated) {
         return switch (validated) {
-            case CallResult.Failure<AtomicWrite>(Rejection why) ->
-                    transactions().write(requested, _ -> failure(why), SocketProducer::failure);
+            case CallResult.Failure<AtomicWrite>(Rejection why) -> fail(requested, why);
             case CallResult.Success<AtomicWrite>(AtomicWrite write) -> {
                 caller.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
                 yield transactions().write(write, this::writeInPool, SocketProducer::failure);
