@@ -70,6 +70,31 @@ class StreamAckTest {
     }
 
     @Test
+    void discardedRecordsOfARevokedPartitionDoNotBlockTheOthers() throws Exception {
+        fill("discarded", 2, 5);
+        try (var one = new Member("discarded", "&window=2")) {
+            one.receipts(2);
+            try (var _ = new Member("discarded", "")) {
+                JsonNode revoked = one.next("partitions").at("/partitions/0/partition");
+
+                assertThat(one.next("receipt").get("partition")).isNotEqualTo(revoked);
+            }
+        }
+    }
+
+    @Test
+    void aKeepAliveAndAReceiptAtAnotherTopicCommitNothing() throws Exception {
+        fill("alive", 1, 1);
+        try (var member = new Member("alive", "")) {
+            String keepAlive = member.next("keep_alive").get("keep_alive").asString();
+
+            assertThat(ack(http, "other", member.receipts(1))).isEqualTo(400);
+            assertThat(ack(http, "alive", List.of(keepAlive))).isEqualTo(204);
+            assertThat(gateway.groups().committed("alive").values()).containsExactly(0L);
+        }
+    }
+
+    @Test
     void aStreamWaitsForItsWindowAndEndsWhenItsLimitIsAcknowledged() throws Exception {
         fill("window", 1, 10);
         try (var member = new Member("window", "&window=2&limit=4")) {

@@ -16,6 +16,7 @@ public final class ReceiptWindow {
     private final Queue<Awaited> awaited = new ArrayDeque<>(1);
     private long sent;
     private long confirmed;
+    private long freed;
     private long activeMs;
 
     public ReceiptWindow(LongSupplier stopwatchMs) {
@@ -34,14 +35,24 @@ public final class ReceiptWindow {
         return number <= sent;
     }
 
-    /** Confirms the records up to that number, and returns how many were unconfirmed. */
+    /** Confirms the records up to that number, and returns how many more may be sent. */
     public synchronized long confirm(long number) {
-        long added = Math.max(0, number - confirmed);
-        confirmed += added;
+        confirmed = Math.max(confirmed, number);
         activeMs = stopwatchMs.getAsLong();
         while (!awaited.isEmpty() && awaited.element().records() <= confirmed) {
             awaited.remove().task().run();
         }
+        return freeUpTo(number);
+    }
+
+    /** Empties the window without confirming anything, and returns how many more may be sent. */
+    public synchronized long restart() {
+        return freeUpTo(sent);
+    }
+
+    private long freeUpTo(long number) {
+        long added = Math.max(0, number - freed);
+        freed += added;
         return added;
     }
 

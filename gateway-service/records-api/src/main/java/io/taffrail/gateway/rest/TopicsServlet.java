@@ -114,7 +114,7 @@ public final class TopicsServlet extends RouteServlet {
         on("records.delete", (call, path) -> produce.delete(call, path.topic()));
         on("records.read", (call, path) -> read.records(call, path.topic()));
         on("records.events", (call, path) -> read.events(call, path.topic()));
-        on("records.ack", (call, _) -> acks.post(call));
+        on("records.ack", (call, path) -> acks.post(call, path.topic()));
         on("table.list", (call, path) -> tableReads.list(call, path.topic()));
         on("table.get", (call, path) -> tableReads.record(call, path.topic(), path.get("key")));
         on("table.put", (call, path) -> tableWrites.put(call, path.topic(), path.get("key")));

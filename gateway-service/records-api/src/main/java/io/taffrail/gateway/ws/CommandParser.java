@@ -140,7 +140,9 @@ final class CommandParser {
         } catch (IllegalArgumentException e) {
             String why = String.valueOf(e.getMessage());
             if (type.equals("produce") || type.equals("transaction")) {
-                return new Command.InvalidWrite(id, why, offsetsOnly(fields, bytes));
+                // The error waits in a queue, and can quote a whole frame.
+                return new Command.InvalidWrite(
+                        id, "%.2000s".formatted(why), offsetsOnly(fields, bytes));
             }
             throw new Malformed(id, why);
         }

@@ -81,7 +81,7 @@ public final class AckEndpoint {
      * After a reconnection, a request has the receipts of two streams. Only the newest can still be
      * open, so the others are rejected like revoked partitions.
      */
-    public void post(HttpCall call) throws IOException, InterruptedException {
+    public void post(HttpCall call, String topics) throws IOException, InterruptedException {
         try (Body body = bodies.readControl(call.request())) {
             List<Receipt> receipts = parse(body.bytes());
             if (receipts.isEmpty()) {
@@ -91,17 +91,17 @@ public final class AckEndpoint {
             StreamId newest = receipts.getLast().stream();
             if (!peers.relayIdempotent(
                     call, body.bytes(), newest.gateway(), PEER_TIMEOUT, "it serves the stream")) {
-                acknowledge(call, newest, receipts);
+                acknowledge(call, topics, newest, receipts);
             }
         }
     }
 
-    private void acknowledge(HttpCall call, StreamId id, List<Receipt> receipts) {
+    private void acknowledge(HttpCall call, String topics, StreamId id, List<Receipt> receipts) {
         ManualStream stream = running.get(id);
         if (stream == null) {
             throw new ProblemException(ENDED);
         }
-        orProblem(stream.rejection(call.caller()));
+        orProblem(stream.rejection(call.caller(), List.of(topics.split(",", -1))));
         List<Receipt> own = receipts.stream().filter(each -> each.stream().equals(id)).toList();
         orProblem(stream.acknowledge(own).join());
         if (own.size() < receipts.size()) {

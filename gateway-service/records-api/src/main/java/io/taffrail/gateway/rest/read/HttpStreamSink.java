@@ -201,6 +201,14 @@ final class HttpStreamSink implements RecordSink {
     void partitions(String type, Set<TopicPartition> partitions) {
         var fields = new JsonBytes(128);
         PartitionList.append(fields, partitions);
+        if (receipts != null) {
+            Receipt.append(
+                    fields.ascii(",\"keep_alive\":\""),
+                    Receipt.prefix(receipts.stream(), 0, 0),
+                    0,
+                    Receipt.KEEP_ALIVE);
+            fields.raw((byte) '"');
+        }
         addNotice(type, fields);
     }
 

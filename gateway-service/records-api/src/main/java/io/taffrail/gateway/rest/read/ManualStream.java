@@ -90,6 +90,9 @@ final class ManualStream implements StreamConnection.Body {
                             @Override
                             public void revoked(Set<TopicPartition> partitions) {
                                 sink.partitions("revoked", partitions);
+                                // The client may discard their records, which must not block the
+                                // others.
+                                grant(window.restart());
                             }
                         });
         member = joined;
@@ -118,7 +121,13 @@ final class ManualStream implements StreamConnection.Body {
     }
 
     /** Why the caller may not acknowledge the stream's records, or null. */
-    @Nullable Rejection rejection(CallerAccess caller) {
+    @Nullable Rejection rejection(CallerAccess caller, List<String> topics) {
+        if (!options.topics().containsAll(topics)) {
+            return new Rejection(
+                    ErrorCode.INVALID_REQUEST,
+                    "the stream of the receipts does not read %s: use its topic in the path"
+                            .formatted(String.join(",", topics)));
+        }
         return ReadPermission.ofSubscriber(caller, options.topics(), start.group().group())
                 .rejection();
     }
@@ -135,19 +144,25 @@ final class ManualStream implements StreamConnection.Body {
                                 "the stream has not sent the receipt for offset %d of partition %d: send receipts unchanged"
                                         .formatted(each.offset(), each.partition())));
             }
-            lastOffsets.merge(
-                    new TopicPartition(options.topics().get(each.topic()), each.partition()),
-                    each.offset(),
-                    Math::max);
+            if (each.number() != Receipt.KEEP_ALIVE) {
+                lastOffsets.merge(
+                        new TopicPartition(options.topics().get(each.topic()), each.partition()),
+                        each.offset(),
+                        Math::max);
+            }
             highest = Math.max(highest, each.number());
         }
 
-        GroupSubscription joined = Objects.requireNonNull(member);
-        long credit = window.confirm(highest);
-        if (credit > 0) {
-            joined.runner().submit(subscription -> subscription.credit().add(credit, 0));
+        grant(window.confirm(highest));
+        return Objects.requireNonNull(member).acknowledge(lastOffsets);
+    }
+
+    private void grant(long records) {
+        if (records > 0) {
+            Objects.requireNonNull(member)
+                    .runner()
+                    .submit(subscription -> subscription.credit().add(records, 0));
         }
-        return joined.acknowledge(lastOffsets);
     }
 
     @Override

@@ -11,6 +11,9 @@ import io.taffrail.gateway.json.JsonBytes;
  */
 record Receipt(StreamId stream, long number, int topic, int partition, long offset) {
 
+    /** The number of a receipt that commits nothing. */
+    static final long KEEP_ALIVE = 0;
+
     private static final int FIELDS = 6;
 
     record StreamId(int gateway, long random) {}
