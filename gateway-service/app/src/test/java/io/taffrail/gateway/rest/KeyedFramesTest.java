@@ -92,6 +92,34 @@ class KeyedFramesTest {
     }
 
     @Test
+    void aRejectedTransactionBlocksAllItsPartitionsAndUnreadableOffsetsCloseTheSocket()
+            throws Exception {
+        gateway.cluster().addTopic("two", 2);
+        http.post("/topics/two/records?mode=array&partition=0", "[1,2]");
+        http.post("/topics/two/records?mode=array&partition=1", "[1,2]");
+        String frame = "{\"type\":\"transaction\",\"offsets\":{\"two\":[%s]}}";
+        String offset = "{\"topic\":\"two\",\"partition\":%d,\"offset\":%d}";
+
+        try (var member =
+                SocketProbe.open(gateway, "/topics/two/ws?group=two&ack=manual&from=earliest")) {
+            for (int i = 0; i < 4; i++) {
+                member.hear("record");
+            }
+            member.say(frame.formatted(offset.formatted(0, 1)));
+            member.hear("committed");
+            member.say(frame.formatted(offset.formatted(0, 0) + "," + offset.formatted(1, 0)));
+            assertThat(member.hear()).contains("already committed");
+            member.say(frame.formatted(offset.formatted(1, 1)));
+            assertThat(member.hear()).contains("\"status\":409");
+
+            member.say(frame.formatted(offset.formatted(1, -1)));
+            assertThat(member.hear()).contains("\"status\":400");
+            assertThat(member.closeCode()).isEqualTo(4400);
+        }
+        assertThat(gateway.groups().committed("two").values()).containsExactlyInAnyOrder(2L, 0L);
+    }
+
+    @Test
     void framesKeepTheirOrderAndAreReplayedUnderALowerSizeLimit() throws Exception {
         String frame = "{\"idempotency_key\":\"%d\",\"value\":%<d}";
         String path = "/topics/order/produce?mode=record";

@@ -298,6 +298,11 @@ public final class GroupSubscription {
                 .thenCompose(response -> response.thenRequest(_ -> result));
     }
 
+    /** Whether one of its partitions has a delivered record that is not acknowledged. */
+    public boolean awaitsAcknowledgement() {
+        return !partitions.where(lease -> lease.acknowledged < lease.recordsEnd).isEmpty();
+    }
+
     /** Whether the member currently owns the partition. */
     public boolean has(TopicPartition partition) {
         return partitions.position(partition) != null;

@@ -223,6 +223,12 @@ final class MemberCommits {
             }
         }
         if (rejection != null) {
+            if (transaction.mustAdvance()) {
+                held.stream()
+                        .filter(mark -> !partitions.isProcessed(mark))
+                        .forEach(partitions::transactionFailed);
+            }
+
             respond(1, CallResult.failure(rejection));
             return;
         }

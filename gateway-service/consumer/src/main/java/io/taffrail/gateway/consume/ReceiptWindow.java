@@ -25,7 +25,7 @@ public final class ReceiptWindow {
 
     /** Counts a record that is being sent, and returns its number. */
     public synchronized long next() {
-        if (sent == confirmed) {
+        if (sent == freed) {
             activeMs = stopwatchMs.getAsLong();
         }
         return ++sent;

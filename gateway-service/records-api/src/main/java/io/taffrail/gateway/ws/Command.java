@@ -74,8 +74,12 @@ sealed interface Command {
     /** Atomically writes records to any topics and commits group offsets. */
     record Transact(String id, AtomicWrite write, @Nullable FrameKey key) implements Command {}
 
-    /** A produce or transaction frame that cannot be parsed, with the offsets that it names. */
-    record InvalidWrite(String id, String why, AtomicWrite offsets) implements Command {}
+    /**
+     * A produce or transaction frame that cannot be parsed.
+     *
+     * @param offsets null if they cannot be read either
+     */
+    record InvalidWrite(String id, String why, @Nullable AtomicWrite offsets) implements Command {}
 
     /**
      * Watches a group's lag.

@@ -140,19 +140,21 @@ final class CommandParser {
         } catch (IllegalArgumentException e) {
             String why = String.valueOf(e.getMessage());
             if (type.equals("produce") || type.equals("transaction")) {
-                // The error waits in a queue, and can quote a whole frame.
-                return new Command.InvalidWrite(
-                        id, "%.2000s".formatted(why), offsetsOnly(fields, bytes));
+                return new Command.InvalidWrite(id, why, offsetsOnly(fields, bytes));
             }
             throw new Malformed(id, why);
         }
     }
 
-    private static AtomicWrite offsetsOnly(JsonFields fields, byte[] bytes) {
-        try {
-            return TransactionReader.read(bytes, null, fields.get("offsets"), 0);
-        } catch (IllegalArgumentException unreadable) {
+    private static @Nullable AtomicWrite offsetsOnly(JsonFields fields, byte[] bytes) {
+        JsonObject offsets = fields.get("offsets");
+        if (offsets == null || (offsets.isObject() && !offsets.object().next())) {
             return new AtomicWrite(List.of(), Map.of());
+        }
+        try {
+            return TransactionReader.read(bytes, null, offsets, 0);
+        } catch (IllegalArgumentException unreadable) {
+            return null;
         }
     }
 

@@ -91,13 +91,27 @@ final class SocketProducer {
         replies().add(ServerFrames.error(id, problem));
     }
 
+    /** Waits until the error is sent, so that such frames need no reserved memory. */
     void reject(Command.InvalidWrite frame) {
-        replies()
-                .add(
-                        fail(frame.offsets(), new Rejection(ErrorCode.INVALID_REQUEST, frame.why()))
-                                .thenApply(_ ->
-                                        ServerFrames.error(
-                                                frame.id(), Problem.badRequest(frame.why()))));
+        JsonBytes error = ServerFrames.error(frame.id(), Problem.badRequest(frame.why()));
+        if (frame.offsets() instanceof AtomicWrite offsets) {
+            replies()
+                    .add(
+                            fail(offsets, new Rejection(ErrorCode.INVALID_REQUEST, frame.why()))
+                                    .thenApply(_ -> error));
+        } else {
+            replies().add(error);
+        }
+        try {
+            awaitResponses();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            socket.disconnect();
+        }
+        if (frame.offsets() == null && running.stream().anyMatch(each -> each.group() != null)) {
+            // Any later commit could skip the frame's records.
+            socket.close(CloseCode.MALFORMED, "the offsets of a member's transaction are invalid");
+        }
     }
 
     /**

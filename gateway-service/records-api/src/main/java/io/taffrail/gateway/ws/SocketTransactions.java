@@ -71,8 +71,11 @@ final class SocketTransactions {
         Set<TopicPartition> read = new HashSet<>();
         write.nextOffsets().values().forEach(offsets -> read.addAll(offsets.keySet()));
         var fenced = fenced(write, pool);
+        // The members must also remember a transaction that is not run.
+        var skipped = fenced(write, _ -> afterFailure());
         return inOrder(
                 read,
+                () -> skipped.apply(write).thenCompose(_ -> afterFailure()),
                 () ->
                         fenced.apply(write)
                                 .thenCompose(result ->
@@ -108,15 +111,14 @@ final class SocketTransactions {
 
     private CompletableFuture<CallResult<Written>> inOrder(
             Set<TopicPartition> read,
+            Supplier<CompletableFuture<CallResult<Written>>> skip,
             Supplier<CompletableFuture<CallResult<Written>>> transaction) {
         if (last.isDone()) {
             failed.clear();
         }
         var result =
                 last.thenCompose(_ ->
-                                Collections.disjoint(failed, read)
-                                        ? transaction.get()
-                                        : SocketTransactions.<Written>afterFailure())
+                                Collections.disjoint(failed, read) ? transaction.get() : skip.get())
                         .whenComplete((response, _) ->
                                 response.accept(_ -> {}, _ -> failed.addAll(read)));
         last = result;

@@ -105,7 +105,7 @@ final class ManualStream implements StreamConnection.Body {
 
     /** A client that has vanished without closing its connection must not keep its partitions. */
     private void endWhenSilent(GroupSubscription joined) {
-        if (window.silentMs() >= SILENCE_MS_MAX) {
+        if (window.silentMs() >= SILENCE_MS_MAX && joined.awaitsAcknowledgement()) {
             if (joined.runner().isComplete()) {
                 joined.stop();
             }
