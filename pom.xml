@@ -151,7 +151,7 @@
       <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version><scope>test</scope></dependency>
       <!-- What kafka-clients checks signed tokens with (OAUTHBEARER), and does not bring. -->
       <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.7</version></dependency>
-      <!-- For the generated schemas of the records in __consumer_offsets and __transaction_state; nothing else of them is used. -->
+      <!-- For the generated schemas of the records in __consumer_offsets and __transaction_state, and for the topologies and task assignment of streams groups. -->
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId><version>${kafka.version}</version></dependency>

@@ -1,5 +1,6 @@
 package io.taffrail.cli.plugin;
 
+import io.taffrail.cli.command.CommandFailure;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -40,6 +41,9 @@ record ConnectHome(Path directory) {
      */
     Optional<Path> install(Installable files, Downloads downloads) throws IOException {
         Files.createDirectories(directory);
+        if (files.location().startsWith(PLUGINS)) {
+            requireUsablePlugins();
+        }
         try (FileChannel lock =
                         FileChannel.open(
                                 directory.resolve(".install.lock"),
@@ -65,6 +69,18 @@ record ConnectHome(Path directory) {
             } finally {
                 FileTrees.delete(staged);
             }
+        }
+    }
+
+    private void requireUsablePlugins() throws IOException {
+        Path plugins = directory.resolve(PLUGINS);
+        if (Files.exists(plugins)
+                && (!Files.isWritable(plugins)
+                        || !Files.getAttribute(plugins, "unix:dev")
+                                .equals(Files.getAttribute(directory, "unix:dev")))) {
+            throw new CommandFailure(
+                    "%s must be writable, and on the same file system as its parent. Correct that, or set TAFFRAIL_CONNECT_HOME to another directory."
+                            .formatted(plugins));
         }
     }
 

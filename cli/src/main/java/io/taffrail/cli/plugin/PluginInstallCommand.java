@@ -1,5 +1,6 @@
 package io.taffrail.cli.plugin;
 
+import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Units;
 import java.io.IOException;
@@ -7,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -79,6 +82,16 @@ public final class PluginInstallCommand implements Callable<Integer> {
                             ? new Request(jars(entry.get()), entry.get().licenses())
                             : new Request(PluginArchive.parse(plugin.strip()), null));
         }
+        Map<Path, Installable> byLocation = new HashMap<>();
+        for (Request each : requests) {
+            Installable other = byLocation.put(each.files().location(), each.files());
+            if (other != null && !other.equals(each.files())) {
+                throw new CommandFailure(
+                        "Two plugins would be installed in %s. Rename one of the files."
+                                .formatted(home.directoryOf(other)));
+            }
+        }
+
         boolean hasChanged = false;
         for (Request request : requests) {
             hasChanged |= install(request, home);

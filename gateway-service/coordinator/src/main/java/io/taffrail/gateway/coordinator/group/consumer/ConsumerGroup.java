@@ -3,7 +3,6 @@ package io.taffrail.gateway.coordinator.group.consumer;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
-import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupType;
 import io.taffrail.gateway.coordinator.group.RecentRebalances;
 import io.taffrail.gateway.coordinator.group.assign.Assignor;
