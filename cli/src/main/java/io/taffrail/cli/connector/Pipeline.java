@@ -88,6 +88,9 @@ final class Pipeline {
         stored = new Connectors(connect).config(name);
         if (stored != null) {
             continueFrom(stored, template);
+        } else if (resumes && settings.containsKey("transforms.row.key.fields")) {
+            // What the deleted sink knew about the keys is lost.
+            settings.putIfAbsent(SinkCommand.KEYS_MATCH, "false");
         }
         var body = new HashMap<String, Object>(request);
         body.put("config", settings);

@@ -113,6 +113,7 @@ source postgres://app@db/shop a,b | with spaces
                 CHECK, "{\"setting\":\"{}\",\"columns\":\"{}\",\"records\":0,\"resumed\":true}");
 
         assertThat(run(SINK).output()).contains("--resume");
-        assertThat(run(SINK + " --resume").exitCode()).isZero();
+        assertThat(run(SINK + " --resume --key id").exitCode()).isZero();
+        assertThat(worker.changes().getFirst()).contains("keys.match\":\"false");
     }
 }

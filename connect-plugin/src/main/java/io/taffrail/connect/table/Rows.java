@@ -8,6 +8,7 @@ import io.taffrail.connect.type.Dialect;
 import io.taffrail.connect.type.ExactJson;
 import io.taffrail.connect.type.RecordMismatch;
 import io.taffrail.connect.type.TypeNotation;
+import io.taffrail.connect.worker.Unavailable;
 import io.taffrail.schema.SchemaHeader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -59,7 +60,8 @@ public final class Rows {
     public Rows(Destination destination, StoredRecords stored, RowSettings settings) {
         boolean canUpdate = destination.dialect() == Dialect.POSTGRES;
         this.stored = stored;
-        this.keysMatch = settings.keysMatch();
+        this.keysMatch =
+                settings.keysMatch() || METADATA.byName().keySet().containsAll(settings.key());
         this.isKeyed = !settings.key().isEmpty();
         if (isKeyed && !canUpdate) {
             throw new ConfigException("Iceberg's sink only appends rows, so it takes no key.");
@@ -107,14 +109,18 @@ public final class Rows {
             }
             if (isDeletion && !keysMatch) {
                 throw new RecordMismatch(
-                        "a tombstone cannot identify its row, because the records' keys differ from the table's. Use --key "
-                                + KEY);
+                        "a tombstone cannot identify its row, because the records' keys may differ from the table's. If they are the same, add -c transforms.row.keys.match=true");
             }
             if (!isDeletion && keysMatch && !hasKeyOf(record, json)) {
-                throw new RecordMismatch(
-                        "the record's key differs from its fields "
-                                + primaryKey
-                                + ". Repeat the sink command to accept such records, but no tombstones");
+                // As a dead letter, this record would leave later tombstones to delete unrelated
+                // rows.
+                throw new Unavailable(
+                        "The sink's settings do not match its topic",
+                        new RecordMismatch(
+                                        "the record's key differs from its fields "
+                                                + primaryKey
+                                                + ". Repeat the sink command to accept such records, but no tombstones")
+                                .at(record));
             }
             Struct row = columns.convert(json, value.declared());
             Struct key = primaryKey.isEmpty() ? null : keyOf(row);
@@ -219,14 +225,15 @@ public final class Rows {
                             .propertyStream()
                             .allMatch(each ->
                                     !value.hasNonNull(each.getKey())
-                                            || each.getValue()
-                                                    .asString("")
-                                                    .equals(
-                                                            value.path(each.getKey())
-                                                                    .asString("")));
+                                            || comparable(each.getValue())
+                                                    .equals(comparable(value.path(each.getKey()))));
         } catch (RecordMismatch unreadableKey) {
             return false;
         }
+    }
+
+    private static String comparable(JsonNode part) {
+        return part.isBigDecimal() ? part.asString().replaceFirst("\\.0+$", "") : part.asString("");
     }
 
     private Struct keyOf(Struct row) {

@@ -4,6 +4,7 @@ import io.taffrail.connect.type.RecordMismatch;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.connect.errors.NotFoundException;
 import org.apache.kafka.connect.runtime.Herder;
 import org.apache.kafka.connect.runtime.rest.entities.ConnectorStateInfo;
@@ -28,6 +29,11 @@ public final class Restarts implements Runnable {
     private final RunningWorker worker;
     private Set<Object> waiting = Set.of();
 
+    /**
+     * While the cluster is down, requests would accumulate in the worker, and all run afterwards.
+     */
+    private final Set<Object> requested = ConcurrentHashMap.newKeySet();
+
     public Restarts(RunningWorker worker) {
         this.worker = worker;
     }
@@ -39,7 +45,7 @@ public final class Restarts implements Runnable {
             worker.connectorsWith(SETTING).forEach(name -> addFailed(name, failed));
             for (Object part : waiting) {
                 Runnable restart = failed.remove(part);
-                if (restart != null) {
+                if (restart != null && requested.add(part)) {
                     restart.run();
                 }
             }
@@ -58,12 +64,12 @@ public final class Restarts implements Runnable {
             return;
         }
         if (mayRecover(status.connector())) {
-            failed.put(name, () -> herder.restartConnector(name, logged(name)));
+            failed.put(name, () -> herder.restartConnector(name, completion(name)));
         }
         for (ConnectorStateInfo.TaskState task : status.tasks()) {
             var id = new ConnectorTaskId(name, task.id());
             if (mayRecover(task)) {
-                failed.put(id, () -> herder.restartTask(id, logged(id)));
+                failed.put(id, () -> herder.restartTask(id, completion(id)));
             }
         }
     }
@@ -73,8 +79,9 @@ public final class Restarts implements Runnable {
                 && !String.valueOf(part.trace()).contains(RecordMismatch.class.getName());
     }
 
-    private static Callback<Void> logged(Object part) {
+    private Callback<Void> completion(Object part) {
         return (error, _) -> {
+            requested.remove(part);
             if (error == null) {
                 LOG.info("Restarted {} after a failure", part);
             } else {

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A failure that no record has caused, such as an outage. It is an {@link Error}, because {@code
- * errors.tolerance=all} skips the record after any exception. A retriable exception is no
- * alternative: a worker skips that record if the task stops during the retries.
+ * A failure that skipping a record would not solve, such as an outage. It is an {@link Error},
+ * because {@code errors.tolerance=all} skips the record after any exception. A retriable exception
+ * is no alternative: a worker skips that record if the task stops during the retries.
  */
 public final class Unavailable extends Error {
 

@@ -185,6 +185,7 @@ timestamp without time zone | '1969-12-31T23:59:59.999999' | -1
         Rows rows = rows(Dialect.POSTGRES, null, true, "id");
         SinkRecord written = rows.convert(record(key, bytes("{'id':17}")));
 
+        rows.convert(record(key, bytes("{'id':17.0}")));
         SinkRecord deletion = rows.convert(record(key, null));
 
         assertThat(deletion.value()).isNull();
@@ -194,6 +195,7 @@ timestamp without time zone | '1969-12-31T23:59:59.999999' | -1
     @Test
     void aTombstoneDeletesNothingIfKeysMeanSomethingElse() {
         assertThatThrownBy(() -> row(rows(Dialect.POSTGRES, null, true, "id"), "{'id':1}"))
+                .isNotInstanceOf(Exception.class)
                 .hasMessageContaining("key differs");
         keysMatch = false;
 

@@ -271,23 +271,26 @@ select id, name, balance, rate, unix_micros(seen), replace(wakes, 'T', ' '), str
         String customers =
                 "select to_jsonb(t) || jsonb_build_object('rate', rate::text) from %s t order by id";
         String rowCount = "jq -s '[.[].snapshots[].summary.\"total-records\" | tonumber] | max' ";
-        soon().untilAsserted(() -> {
-            assertThat(site.sql("select count(*) from orders"))
-                    .containsExactly("" + batches * BATCH);
-            assertThat(site.sql(customers.formatted("replica")))
-                    .isEqualTo(site.sql(customers.formatted("customers")));
-            assertThat(site.run(rowCount + "lake/default/customers/metadata/*.json"))
-                    .isEqualTo("" + (1 + 4 * (batches - 1)));
-            assertThat(site.sql("select metadata_location from iceberg_tables"))
-                    .singleElement()
-                    .satisfies(location ->
-                            assertThat(
-                                            site.run(
-                                                    rowCount + "<<< \"$1\"",
-                                                    site.store.read(
-                                                            location.replace("s3://bucket/", ""))))
-                                    .isEqualTo("" + batches * BATCH));
-        });
+        // A worker that rejoins its group can wait five minutes for its former self.
+        soon().atMost(Duration.ofMinutes(10))
+                .untilAsserted(() -> {
+                    assertThat(site.sql("select count(*) from orders"))
+                            .containsExactly("" + batches * BATCH);
+                    assertThat(site.sql(customers.formatted("replica")))
+                            .isEqualTo(site.sql(customers.formatted("customers")));
+                    assertThat(site.run(rowCount + "lake/default/customers/metadata/*.json"))
+                            .isEqualTo("" + (1 + 4 * (batches - 1)));
+                    assertThat(site.sql("select metadata_location from iceberg_tables"))
+                            .singleElement()
+                            .satisfies(location ->
+                                    assertThat(
+                                                    site.run(
+                                                            rowCount + "<<< \"$1\"",
+                                                            site.store.read(
+                                                                    location.replace(
+                                                                            "s3://bucket/", ""))))
+                                            .isEqualTo("" + batches * BATCH));
+                });
     }
 
     private static void workerOutlasts(Duration time) {
