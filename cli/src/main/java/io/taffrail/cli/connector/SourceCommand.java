@@ -150,6 +150,7 @@ interval.handling.mode=string
 """);
     }
 
+    /** Without the converter, a zero date in a required column would become 1970-01-01. */
     private static void addMySql(Template template, String name) {
         // Each replica of a server needs its own id, and real servers have small ones.
         template.set("database.server.id", "" + ((name.hashCode() & Integer.MAX_VALUE) | (1 << 30)))
@@ -160,6 +161,8 @@ connector.class=io.debezium.connector.mysql.MySqlConnector
 include.schema.changes=false
 bigint.unsigned.handling.mode=precise
 enable.time.adjuster=false
+converters=zero
+zero.type=io.debezium.connector.binlog.converters.ZeroDateFallbackConverter
 """);
     }
 

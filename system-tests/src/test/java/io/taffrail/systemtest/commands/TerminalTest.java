@@ -74,7 +74,10 @@ class TerminalTest {
                         "with profile staging?",
                         "Nothing was changed");
         assertThat(terminal("--profile staging queue delete " + name + " workers", QUESTION, "y\n"))
-                .contains("This deletes queue workers", "deleted queue workers");
+                .contains(
+                        "This deletes queue workers",
+                        "recreates the queue",
+                        "deleted queue workers");
         assertThat(piped("topic list").lines()).contains(name);
         assertThat(terminal("--profile staging topic delete --yes " + name, "", ""))
                 .contains("deleted " + name)
