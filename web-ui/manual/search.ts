@@ -40,6 +40,10 @@ const stem = (word: string): string => SYNONYMS.get(stemmer(word)) ?? stemmer(wo
 
 const processTerm = (word: string): string | null => (COMMON_WORDS.has(word.toLowerCase()) ? null : stem(word));
 
+/** A question about keeping records finds retention, but not the reverse. */
+const indexTerm = (word: string): string | string[] | null =>
+  word.toLowerCase() === "retention" ? [stem(word), "keep"] : processTerm(word);
+
 /** Most questions are about a task, and few about a file format or an earlier release. */
 const weightOf = (id: string): number =>
   /^(formats|examples|CHANGELOG)/.test(id) ? 0.3 : id.startsWith("reference/") ? 0.65 : 1;
@@ -57,11 +61,12 @@ function excerpt(text: string, terms: string[]): string {
 /** The search returns the best sections first, each with an excerpt as its text. */
 export function searchOf(sections: Section[]): (query: string) => Section[] {
   const fields = ["page", "title", "text"];
-  const index = new MiniSearch<Section>({ fields, storeFields: fields, tokenize, processTerm });
+  const index = new MiniSearch<Section>({ fields, storeFields: fields, tokenize, processTerm: indexTerm });
   index.addAll(sections);
   return (query) =>
     index
       .search(query, {
+        processTerm,
         boost: { title: 2 },
         boostDocument: weightOf,
         prefix: (_term, at, all) => at === all.length - 1,

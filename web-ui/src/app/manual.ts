@@ -49,6 +49,7 @@ export const BY_PROBLEM: Sections = [
   [/^inbound_/, "guides/receive-webhooks.html#find-out-why-a-delivery-failed"],
   [/^webhook_/, "guides/webhooks.html#handle-failures"],
   [/^upload_/, "guides/uploads.html#read-results-while-sending"],
+  [/^lines_/, "guides/uploads.html"],
   [/^schedule_/, "guides/delayed-delivery.html#monitor"],
   [/^queue_/, "guides/queues.html#manage-queues"],
   [/^group_stuck/, "guides/dashboard.html#daily-jobs"],
