@@ -92,7 +92,7 @@ public final class RegistryLink implements AutoCloseable {
         }
         String protocol = settings.getOrDefault("security.protocol", "").toUpperCase(Locale.ROOT);
         if (protocol.equals("SASL_PLAINTEXT")) {
-            // HTTP would send the password in clear text to a port that nobody has specified.
+            // HTTP would send the password in clear text to a port that was only assumed.
             throw new Unavailable("The schema registry is unknown. " + REMEDY);
         }
         String host =

@@ -23,7 +23,7 @@ public record StreamsHeartbeatResult(
         @Nullable List<Served> endpoints,
         @Nullable TopologyPlan plan) {
     /**
-     * The heartbeat interval of a member whose tasks are about to become available. Nobody
+     * The heartbeat interval of a member whose tasks are about to become available. No member
      * processes them until it asks again.
      */
     public static final int WAITING_INTERVAL_MS = 500;
