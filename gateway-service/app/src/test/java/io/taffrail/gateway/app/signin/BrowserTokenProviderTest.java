@@ -10,6 +10,8 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.RulesLevels;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -75,6 +77,72 @@ class BrowserTokenProviderTest {
     private static HttpResponse<String> send(String token, String method, String path, String body)
             throws Exception {
         return secured.send(method, path, body, "Authorization", "Bearer " + token);
+    }
+
+    @Test
+    void onlyATokenForTheGroupAcknowledgesItsStream() throws Exception {
+        try (var own = SecuredGateway.start(Map.of());
+                var client = HttpClient.newHttpClient()) {
+            own.gateway()
+                    .cluster()
+                    .apply(
+                            new FeatureLevelChanged(
+                                    RulesLevels.FEATURE, RulesLevels.STREAM_RECEIPTS));
+            own.send(
+                    "POST",
+                    RECORDS,
+                    "1",
+                    "Authorization",
+                    SecuredGateway.basic(SecuredGateway.ROOT));
+            String token = ofGroup(own, "tabs");
+            var stream =
+                    HttpRequest.newBuilder(
+                            own.gateway()
+                                    .uri(
+                                            "/topics/carts/sse?group=tabs&ack=manual&from=earliest&access_token="
+                                                    + token));
+
+            try (var lines =
+                    client.send(stream.build(), HttpResponse.BodyHandlers.ofLines()).body()) {
+                String body =
+                        lines.filter(line -> line.contains("receipt"))
+                                .findFirst()
+                                .orElseThrow()
+                                .replaceFirst(".*\"receipt\":(.*)}", "{\"receipts\":[$1]}");
+
+                assertThat(
+                                own.send(
+                                                "POST",
+                                                "/topics/carts/ack",
+                                                body,
+                                                "Authorization",
+                                                "Bearer " + ofGroup(own, "other"))
+                                        .statusCode())
+                        .isEqualTo(403);
+                assertThat(
+                                own.send(
+                                                "POST",
+                                                "/topics/carts/ack",
+                                                body,
+                                                "Authorization",
+                                                "Bearer " + token)
+                                        .statusCode())
+                        .isEqualTo(204);
+            }
+        }
+    }
+
+    private static String ofGroup(SecuredGateway at, String group) throws Exception {
+        var response =
+                at.send(
+                        "POST",
+                        "/tokens",
+                        "{\"topic\":\"carts\",\"group\":\"" + group + "\"}",
+                        "Authorization",
+                        SecuredGateway.basic(SecuredGateway.ROOT),
+                        "Content-Type",
+                        "application/json");
+        return JsonMapper.shared().readTree(response.body()).get("token").asString();
     }
 
     @Test
