@@ -117,6 +117,13 @@ median() { # measure, server
     awk '{v[NR] = $1} END {if (NR) printf "%.6g\n", NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2}'
 }
 
+ratio_table() { # the server that Taffrail is compared with
+  printf '\n| Median | Taffrail | %s | Ratio |\n|---|---:|---:|---:|\n' "$1"
+  cut -f1 "$measures" | awk '!seen[$0]++' | while read -r measure; do
+    awk -v m="$measure" -v a="$(median "$measure" Taffrail)" -v b="$(median "$measure" "$1")" 'BEGIN {printf "| %s | %.7g | %.7g | %s |\n", m, a, b, a * b ? sprintf("%.2f×", a / b) : ""}'
+  done
+}
+
 machine() {
   echo "$(nproc) cores ($(awk -F': ' '/model name/ {print $2; exit}' /proc/cpuinfo)), $(awk '/MemTotal/ {printf "%.0f GB", $2 / 1048576}' /proc/meminfo) of memory, Linux $(uname -r), Java $("$JAVA_HOME/bin/java" -version 2>&1 | sed -n 's/.*version "\([^"]*\)".*/\1/p'), commit $(git -C "$home" rev-parse --short HEAD 2>/dev/null || echo unknown)"
 }

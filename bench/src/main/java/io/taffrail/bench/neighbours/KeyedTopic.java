@@ -45,6 +45,10 @@ final class KeyedTopic implements AutoCloseable {
                         settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.assign(
                 IntStream.range(0, partitions).mapToObj(i -> new TopicPartition(name, i)).toList());
+        rewind();
+    }
+
+    void rewind() {
         consumer.assignment().forEach(each -> consumer.seek(each, 0));
     }
 

@@ -1,0 +1,107 @@
+package io.taffrail.bench.regression;
+
+import io.taffrail.bench.LoadOptions;
+import io.taffrail.bench.Server;
+import io.taffrail.bench.Trial;
+import io.taffrail.bench.capacity.RequestTrial;
+import io.taffrail.bench.neighbours.ReplayTrial;
+import io.taffrail.bench.producer.ProducerTrial;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+
+/** Runs each load on two builds in turn, prints a Markdown table, and exits with 1 after a loss. */
+public final class RegressionCheck {
+    private record Node(Server server, String url, Path directory) {}
+
+    private enum Load {
+        KEYED("Keyed records of 100 B (MB/s)", 25, 24),
+        PLAIN("Records of 1,000 B (MB/s)", 5, 14),
+        SMALL("Small requests (1/s)", 10, 14),
+        FETCH("Fetches (1/s)", 12, 14),
+        POST("POSTs (1/s)", 40, 24),
+        REPLAY("Live p99 beside a replay (ms)", 4, 8);
+
+        private final String title;
+        private final int warmUpPairs;
+        private final int pairs;
+
+        Load(String title, int warmUpPairs, int pairs) {
+            this.title = title;
+            this.warmUpPairs = warmUpPairs;
+            this.pairs = pairs;
+        }
+
+        Trial on(Node node) throws Exception {
+            return switch (this) {
+                case KEYED -> new ProducerTrial(node.server, "100+keys");
+                case PLAIN -> new ProducerTrial(node.server, "1000");
+                case SMALL -> new RequestTrial(node.server, "small");
+                case FETCH -> new RequestTrial(node.server, "fetch");
+                case POST -> new PostTrial(node.url);
+                case REPLAY -> new ReplayTrial(node.server, node.directory);
+            };
+        }
+
+        double speed(Pair pair) {
+            return this == REPLAY ? pair.other / pair.own : pair.own / pair.other;
+        }
+    }
+
+    private record Pair(double own, double other) {}
+
+    private RegressionCheck() {}
+
+    public static void main(String[] args) throws Exception {
+        var options =
+                new LoadOptions(
+                        args, "this", "this-url", "other", "other-url", "directory", "loads");
+        System.out.println("| Load | This tree | The other | Speed | Noise | Result |");
+        System.out.println("|---|---:|---:|---:|---:|---|");
+        boolean hasLoss = false;
+        for (String name : options.text("loads").split(",", -1)) {
+            Load load = Load.valueOf(name.toUpperCase(Locale.ROOT));
+            List<Pair> pairs =
+                    measure(load, load.on(node(options, "this")), load.on(node(options, "other")));
+            var result = Comparison.of(pairs.stream().map(load::speed).toList());
+            System.out.printf(
+                    Locale.ROOT,
+                    "| %s | %,.1f | %,.1f | %.2f | %.0f %% | %s |%n",
+                    load.title,
+                    median(pairs, Pair::own),
+                    median(pairs, Pair::other),
+                    result.speed(),
+                    100 * (result.noise() - 1),
+                    result.isLoss() ? "SLOWER" : "passed");
+            hasLoss |= result.isLoss();
+        }
+        System.exit(hasLoss ? 1 : 0);
+    }
+
+    private static Node node(LoadOptions options, String name) {
+        return new Node(
+                Server.parse(name + "=" + options.text(name)),
+                options.text(name + "-url"),
+                Path.of(options.text("directory"), name));
+    }
+
+    private static List<Pair> measure(Load load, Trial own, Trial other) throws Exception {
+        var pairs = new ArrayList<Pair>();
+        for (int i = 0; i < load.warmUpPairs + load.pairs; i++) {
+            boolean isOwnFirst = i % 2 == 0;
+            double first = (isOwnFirst ? own : other).round();
+            double second = (isOwnFirst ? other : own).round();
+            pairs.add(isOwnFirst ? new Pair(first, second) : new Pair(second, first));
+            System.err.println(load + " " + (i - load.warmUpPairs) + " " + pairs.getLast());
+        }
+        own.end();
+        other.end();
+        return pairs.subList(load.warmUpPairs, pairs.size());
+    }
+
+    private static double median(List<Pair> pairs, ToDoubleFunction<Pair> figure) {
+        return pairs.stream().mapToDouble(figure).sorted().toArray()[pairs.size() / 2];
+    }
+}
