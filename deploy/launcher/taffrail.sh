@@ -23,12 +23,13 @@ connect_home=${TAFFRAIL_CONNECT_HOME:-${connect_home:-${XDG_DATA_HOME:-${HOME:-.
 native_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
 
 # Records are kept outside the heap.
+# With the default MetaspaceSize, loading classes triggers collections of the whole heap.
 # A node that is out of memory exits, so that its supervisor can restart it.
 # Host names are cached only briefly, since a node can return at another address.
 # The startup cache holds no machine code: the JVM would run it on a CPU that lacks its instructions (JDK-8388703).
 # The last option maps the startup cache at its original address, so that the services of a machine share its pages. By default the JVM relocates it, which copies
 # 60 MB into each process.
-node_options="-Xss512k -Xms48m -XX:MaxDirectMemorySize=${TAFFRAIL_DIRECT_MEMORY:-512m} $native_options
+node_options="-Xss512k -XX:MetaspaceSize=256m -XX:MaxDirectMemorySize=${TAFFRAIL_DIRECT_MEMORY:-512m} $native_options
   -Djava.awt.headless=true -Dfile.encoding=UTF-8 -Dio.netty.leakDetection.level=disabled -XX:+ExitOnOutOfMemoryError
   -Dsun.net.inetaddr.ttl=3 -Dsun.net.inetaddr.negative.ttl=1
   -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching -XX:ArchiveRelocationMode=0"
@@ -39,12 +40,34 @@ late_c2_options='-XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThresh
 
 command_options="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 $native_options"
 
-# One thread collects a small heap fastest and with the least memory. From 1 GB, its pauses approach the silence after which a node is fenced.
-collector_options() (
-  case ${TAFFRAIL_JAVA_OPTS:-} in *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) return ;; esac
+names_collector() {
+  case ${TAFFRAIL_JAVA_OPTS:-} in *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) return 0 ;; *) return 1 ;; esac
+}
+
+heap_is_below() ( # megabytes
   heap=${TAFFRAIL_HEAP:-256m}
-  case $heap in *[gGtT]) large=1 ;; *[mM]) large=1024 ;; *[kK]) large=1048576 ;; *) large=1073741824 ;; esac
-  if [ "${heap%[kKmMgGtT]}" -ge "$large" ] 2>/dev/null; then echo '-XX:+UseG1GC -XX:MaxGCPauseMillis=40'; else echo -XX:+UseSerialGC; fi
+  case $heap in *[gGtT]) return 1 ;; *[mM]) limit=$1 ;; *[kK]) limit=$(($1 * 1024)) ;; *) limit=$(($1 * 1048576)) ;; esac
+  [ "${heap%[kKmM]}" -lt "$limit" ] 2>/dev/null
+)
+
+# See docs/decisions/0052-nodes-collect-with-g1.md.
+collector_options() {
+  if names_collector; then
+    echo -Xms48m
+  elif heap_is_below 256; then
+    echo -Xms48m -XX:+UseSerialGC
+  elif heap_is_below 1024; then
+    # The JVM lowers this initial size to the maximum, whereas -Xms would conflict with a smaller -Xmx in TAFFRAIL_JAVA_OPTS.
+    echo -XX:InitialRAMPercentage=100 -XX:+UseG1GC -XX:MaxGCPauseMillis=40 -XX:NewRatio=7 -XX:G1HeapRegionSize=4m -XX:MaxTenuringThreshold=2 -XX:-G1UseConcRefinement
+  else
+    echo -Xms48m -XX:+UseG1GC -XX:MaxGCPauseMillis=40
+  fi
+}
+
+# Elsewhere, the JVM rejects the option or prints a warning.
+page_options() (
+  { read -r modes </sys/kernel/mm/transparent_hugepage/enabled; } 2>/dev/null || return 0
+  case $modes in *'[always]'* | *'[madvise]'*) echo -XX:+UseTransparentHugePages ;; esac
 )
 
 # The jars are listed because the startup cache is valid for one order of them, and `lib/*` has the order of the file system.
@@ -70,7 +93,7 @@ run_node() { # main class, arguments …
   # The JVM itself only prints which memory is full.
   export full_heap="taffrail: this node is shutting down: its heap of ${TAFFRAIL_HEAP:-256m} is full: increase it, for example with TAFFRAIL_HEAP=512m"
   # shellcheck disable=SC2016,SC2046
-  exec_java $(collector_options) $node_options '-XX:OnOutOfMemoryError=echo "$full_heap" >&2' "-Xmx${TAFFRAIL_HEAP:-256m}" "$@"
+  exec_java $node_options $(collector_options) $(page_options) '-XX:OnOutOfMemoryError=echo "$full_heap" >&2' "-Xmx${TAFFRAIL_HEAP:-256m}" "$@"
 }
 
 # shellcheck disable=SC2086
@@ -90,7 +113,7 @@ run_command() { # main class, arguments …
       for option in ${KAFKA_OPTS:-}; do
         case $option in -D*) set -- "$option" "$@" ;; esac
       done
-      if [ -z "$(collector_options)" ]; then set -- -XX:-UseSerialGC "$@"; fi
+      if names_collector; then set -- -XX:-UseSerialGC "$@"; fi
       set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" "$@" ;;
     *) set -- $command_options -cp "$(class_path cli)" "$@" ;;
   esac
@@ -103,7 +126,7 @@ run_command() { # main class, arguments …
 make_start_cache() ( # file, a prefix for the command such as `nice` …
   file=$1
   shift
-  "$@" "$JAVA_HOME/bin/java" -XX:+UseSerialGC $node_options -Xrs "-XX:AOTCacheOutput=$file" '-Xlog:aot*=error' -cp "$(class_path node)" io.taffrail.standalone.WarmUp
+  "$@" "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xms48m $node_options -Xrs "-XX:AOTCacheOutput=$file" '-Xlog:aot*=error' -cp "$(class_path node)" io.taffrail.standalone.WarmUp
 )
 
 # Whether the command line is that of a node. `taffrail broker` starts one; `taffrail broker list` is a command.

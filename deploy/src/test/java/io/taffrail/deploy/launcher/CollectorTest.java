@@ -15,12 +15,13 @@ class CollectorTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', '', Serial",
-        "1023m, '', Serial",
+        "'', '', G1",
+        "255m, '', Serial",
+        "1023m, '', G1",
         "1024M, '', G1",
         "4g, '', G1",
         "2147483648, '', G1",
-        "524288k, '', Serial",
+        "131072k, '', Serial",
         "4g, -XX:+UseZGC, Z",
         "'', -Xlog:gc -XX:+UseG1GC, G1"
     })
@@ -48,5 +49,40 @@ class CollectorTest {
 
         assertThat(started.output().lines().filter(line -> line.matches("-XX:\\+Use.*GC")))
                 .containsExactly("-XX:+Use" + collector + "GC");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "128m, ''",
+        "256m, ''",
+        "256m, -Xmx128m",
+        "256m, -Xms64m",
+        "1g, ''",
+        "256m, -XX:+UseSerialGC"
+    })
+    void theJvmAcceptsTheOptionsWithoutAWarning(
+            String heap, String options, @TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("node.jars"), "a.jar\n");
+
+        Shell started =
+                Shell.run(
+                        Map.of(
+                                "JAVA_HOME",
+                                System.getProperty("java.home"),
+                                "lib",
+                                directory.toString(),
+                                "scripts",
+                                "deploy/launcher",
+                                "TAFFRAIL_HEAP",
+                                heap,
+                                "TAFFRAIL_JAVA_OPTS",
+                                options),
+                        Duration.ofSeconds(60),
+                        "sh",
+                        "-c",
+                        ". deploy/launcher/taffrail.sh; run_node -version 2>&1");
+
+        assertThat(started.exitCode()).as(started.output()).isZero();
+        assertThat(started.output()).doesNotContainIgnoringCase("warning");
     }
 }
