@@ -58,6 +58,14 @@ final class Appender {
     private int pendingAborts;
     private long nextOffset;
 
+    private sealed interface Verdict {}
+
+    /** The batch has passed the checks so far. */
+    private record Writable(ByteBuffer batch) implements Verdict {}
+
+    /** The request has its result without a write: it is rejected, or a duplicate. */
+    private record Decided(AppendResult result) implements Verdict {}
+
     /** A batch that has its offsets and waits for the write. */
     private record PendingBatch(
             int request,
@@ -93,48 +101,59 @@ final class Appender {
         producers.beginTurn();
         for (int i = 0; i < results.length; i++) {
             AppendRequest request = requests.get(i);
-            ByteBuffer batch = request.batches();
-            long startNs = request.timer().start();
-            AppendResult result = admission.rejection(request, state.config(), leaderEpoch, nowMs);
-            if (result == null) {
-                result = checkProducer(request);
-            }
-            if (result == null) {
-                ByteBuffer stored = validator.asStored(batch, state.config());
-                result =
-                        stored == null
-                                ? new Rejected(validator.tooLargeAsStored(state.config()))
-                                : null;
-                batch = stored == null ? batch : stored;
-            }
-            request.timer().stop(startNs);
-            if (result == null) {
-                result =
-                        makeRoom(
-                                request,
-                                FreeSpace.Writer.PRODUCER,
-                                batch,
-                                validator.maxTimestamp(),
-                                nowMs,
-                                results);
-            }
-            if (result == null) {
-                enqueue(i, request.order(), batch, leaderEpoch, nowMs);
-                // Only recompressed batches are on the heap, and they may be much larger than sent.
-                if (state.config().compression() != null
-                        && pendingBytes >= RECOMPRESSED_BYTES_MAX) {
-                    flush(results);
+            switch (prepare(request, leaderEpoch, nowMs, results)) {
+                case Writable(ByteBuffer batch) -> {
+                    enqueue(i, request.order(), batch, leaderEpoch, nowMs);
+                    // Only recompressed batches are on the heap, and they may be much larger than
+                    // sent.
+                    if (state.config().compression() != null
+                            && pendingBytes >= RECOMPRESSED_BYTES_MAX) {
+                        flush(results);
+                    }
                 }
-            } else {
-                results[i] = result;
-                if (result instanceof Rejected rejected && rejected.awaited() == Awaited.NOTHING) {
-                    request.order().onRejected(rejected.rejected());
+                case Decided(AppendResult result) -> {
+                    results[i] = result;
+                    if (result instanceof Rejected rejected
+                            && rejected.awaited() == Awaited.NOTHING) {
+                        request.order().onRejected(rejected.rejected());
+                    }
                 }
             }
         }
         flush(results);
-
         return results;
+    }
+
+    private Verdict prepare(
+            AppendRequest request, int leaderEpoch, long nowMs, AppendResult[] results)
+            throws IOException {
+        long startNs = request.timer().start();
+        Verdict verdict = validate(request, leaderEpoch, nowMs);
+        request.timer().stop(startNs);
+        return verdict instanceof Writable(ByteBuffer batch)
+                ? makeRoom(
+                        request,
+                        FreeSpace.Writer.PRODUCER,
+                        batch,
+                        validator.maxTimestamp(),
+                        nowMs,
+                        results)
+                : verdict;
+    }
+
+    private Verdict validate(AppendRequest request, int leaderEpoch, long nowMs)
+            throws IOException {
+        Rejected invalid = admission.rejection(request, state.config(), leaderEpoch, nowMs);
+        if (invalid != null) {
+            return new Decided(invalid);
+        }
+        if (checkProducer(request) instanceof Decided decided) {
+            return decided;
+        }
+        ByteBuffer stored = validator.asStored(request.batches(), state.config());
+        return stored == null
+                ? new Decided(new Rejected(validator.tooLargeAsStored(state.config())))
+                : new Writable(stored);
     }
 
     /** Appends as the leader of a topic that only a restore or a mirror may write to. */
@@ -215,18 +234,17 @@ final class Appender {
                 newBytes);
     }
 
-    private @Nullable AppendResult checkProducer(AppendRequest request) throws IOException {
+    private Verdict checkProducer(AppendRequest request) throws IOException {
         try {
-            return producers.check(request, nextOffset);
+            AppendResult result = producers.check(request, nextOffset);
+            return result == null ? new Writable(request.batches()) : new Decided(result);
         } catch (DiskFullException e) {
-            return full(e);
+            return new Decided(full(e));
         }
     }
 
-    /**
-     * Obtains space for the batch, and rolls the segment if necessary. Null if it can be written.
-     */
-    private @Nullable AppendResult makeRoom(
+    /** Obtains space for the batch, and rolls the segment if necessary. */
+    private Verdict makeRoom(
             @Nullable AppendRequest request,
             FreeSpace.Writer writer,
             ByteBuffer batch,
@@ -239,21 +257,20 @@ final class Appender {
                 state.disk.volume().space().admit(writer, batch.remaining());
             }
             if (!mustRoll(batch.remaining(), batchTimestamp, nowMs)) {
-                return null;
+                return new Writable(batch);
             }
-            if (!flush(results) && request != null) {
-                // The write was undone, and with it perhaps the batch that this one follows.
-                AppendResult result = producers.check(request, nextOffset);
-                if (result != null) {
-                    return result;
-                }
+            // A write that was undone may have had the batch that this one follows.
+            if (!flush(results)
+                    && request != null
+                    && checkProducer(request) instanceof Decided decided) {
+                return decided;
             }
             if (state.active().sizeBytes() > 0) {
                 state.roll();
             }
-            return null;
+            return new Writable(batch);
         } catch (DiskFullException e) {
-            return full(e);
+            return new Decided(full(e));
         }
     }
 
@@ -465,16 +482,15 @@ final class Appender {
                     isBegunBefore
                             ? GapBatch.from(nextOffset, header)
                             : batches.slice(position, (int) sizeBytes);
-            AppendResult rejected =
-                    makeRoom(null, writer, batch, header.maxTimestamp(), nowMs, results);
-            if (rejected == null && results[0] instanceof Rejected full) {
-                // The preceding batches were rolled back, so this one would leave a gap.
-                rejected = full;
-            }
-            if (rejected != null) {
+            Verdict room = makeRoom(null, writer, batch, header.maxTimestamp(), nowMs, results);
+            if (room instanceof Decided(AppendResult rejected)) {
                 // The preceding batches did get space.
                 flush(results);
                 return rejected;
+            }
+            if (results[0] instanceof Rejected full) {
+                // The preceding batches were rolled back, so this one would leave a gap.
+                return full;
             }
             state.noteCompaction(header.wrap(batch, 0));
             firstOffset = firstOffset < 0 ? header.baseOffset() : firstOffset;
