@@ -1,6 +1,8 @@
 package io.taffrail.broker.storage.segment;
 
+import io.taffrail.broker.storage.segment.IdleWatch.Release;
 import io.taffrail.broker.storage.segment.TailChunks.Lease;
+import io.taffrail.broker.storage.volume.Buffering;
 import io.taffrail.broker.storage.volume.BusyFiles;
 import io.taffrail.broker.storage.volume.LogDisk;
 import io.taffrail.broker.storage.volume.TailPool;
@@ -24,19 +26,25 @@ import org.jspecify.annotations.Nullable;
  * failed disk can keep them from being written. Every other append goes to the file, and fails
  * there if the disk is full.
  *
- * <p>One thread appends and truncates; any thread reads and syncs. This object's lock orders the
- * writes to the file, and is never held during a sync.
+ * <p>A file begins by writing through. After a sync, the checkpointer can make it busy, with {@link
+ * Buffering#APPENDS} or {@link Buffering#PIECES}, or change it from the first to the second. Only
+ * {@link #writeThrough} leads back: when the file is idle, sealed or truncated, or space is scarce.
+ *
+ * <p>One thread appends and truncates; any thread reads and syncs. Locks are taken in this order:
+ *
+ * <ol>
+ *   <li>this object's, which orders the writes to the file and is never held during a sync;
+ *   <li>either the {@link SegmentFile}'s, or that of the chunks, which is never held during I/O;
+ *   <li>those of the volume's pools and lists.
+ * </ol>
  */
 final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
     private static final int PIECES_AHEAD_MIN = 2;
     private static final int PIECES_AHEAD_MAX = 8;
     private static final int COLLECTED_APPENDS_MIN = 4;
 
-    /** Without a piece for that many ticks, the log is no longer busy. */
-    private static final int IDLE_TICKS_MAX = 10;
-
-    /** A slow file counts only one of this many ticks. */
-    private static final int SLOW_TICKS = 10;
+    /** How long spare space is kept after an append to the file. */
+    private static final int TRIM_TICKS = 10;
 
     /** How long pieces go through the page cache after a reader was behind. */
     private static final int CACHED_TICKS = 4;
@@ -44,7 +52,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
     private final SegmentFile file;
     private final LogDisk disk;
 
-    /** Null unless the log is busy. */
+    /** Null while the file writes through. */
     private volatile @Nullable Busy busy;
 
     /** Whether the last change was a seal, so that no more appends are expected. */
@@ -61,9 +69,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
     private static final class Busy {
         final TailChunks chunks;
 
-        /** Whether it only collects small appends for the page cache. */
-        final boolean isSlow;
-
+        final Buffering buffering;
         final long heldBytesMax;
 
         /** The file's size when it became busy. */
@@ -73,15 +79,15 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         long allocatedPosition;
         long writtenPosition;
 
-        long tickedPosition;
-        int ticks;
-        int idleTicks;
+        // Guarded by the lock of the BufferedFile.
+        final IdleWatch idleness;
         int cachedTicks;
 
-        Busy(TailPool pool, boolean isSlow, long firstPosition) {
+        Busy(TailPool pool, Buffering buffering, long firstPosition) {
             this.chunks = new TailChunks(pool);
-            this.isSlow = isSlow;
-            this.heldBytesMax = isSlow ? pool.keptBytes() : Long.MAX_VALUE;
+            this.buffering = buffering;
+            this.idleness = new IdleWatch(buffering);
+            this.heldBytesMax = buffering == Buffering.APPENDS ? pool.keptBytes() : Long.MAX_VALUE;
             this.firstPosition = firstPosition;
         }
     }
@@ -101,7 +107,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
      * @param sizeBytes about the size of this file
      */
     void expectPieces(long sizeBytes, int pieceBytes) throws IOException {
-        expect(sizeBytes, pieceBytes, busyFiles().pool(), false);
+        expect(sizeBytes, pieceBytes, busyFiles().pool(), Buffering.PIECES);
     }
 
     /**
@@ -113,7 +119,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         if (pool != null
                 && isActive()
                 && grownBytes / appends <= pool.keptBytes() / COLLECTED_APPENDS_MIN) {
-            expect(sizeBytes, grownBytes, pool, true);
+            expect(sizeBytes, grownBytes, pool, Buffering.APPENDS);
         }
     }
 
@@ -122,14 +128,14 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         return busy != null || ticksUntilTrim > 0;
     }
 
-    private void expect(long sizeBytes, int pieceBytes, TailPool pool, boolean isSlow)
+    private void expect(long sizeBytes, int pieceBytes, TailPool pool, Buffering buffering)
             throws IOException {
         long aheadBytes =
                 Math.clamp(sizeBytes / pieceBytes, PIECES_AHEAD_MIN, PIECES_AHEAD_MAX)
                         * (long) pieceBytes;
         boolean isWanted =
-                !isSealed && !disk.volume().space().isScarce() && busyFiles().prepare(isSlow);
-        Busy now = isWanted ? markBusy(pool, isSlow) : null;
+                !isSealed && !disk.volume().space().isScarce() && busyFiles().prepare(buffering);
+        Busy now = isWanted ? markBusy(pool, buffering) : null;
         if (now == null) {
             return;
         }
@@ -144,18 +150,19 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         }
     }
 
-    private synchronized @Nullable Busy markBusy(TailPool pool, boolean isSlow) throws IOException {
+    private synchronized @Nullable Busy markBusy(TailPool pool, Buffering buffering)
+            throws IOException {
         try {
-            if (busy instanceof Busy before && before.isSlow != isSlow) {
-                // A fast file stays so until it is idle.
-                if (isSlow) {
+            if (busy instanceof Busy before && before.buffering != buffering) {
+                // The sync of a remainder does not show that the pieces have ended.
+                if (before.buffering == Buffering.PIECES) {
                     return null;
                 }
                 writeThrough();
             }
             if (busy == null && !file.isObsolete()) {
-                var next = new Busy(pool, isSlow, file.size());
-                if (file.tryBeginBusy(isSlow)) {
+                var next = new Busy(pool, buffering, file.size());
+                if (file.tryBeginBusy(buffering)) {
                     busy = next;
                     busyFiles().add(this);
                 }
@@ -167,7 +174,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         }
         Busy now = busy;
         if (now != null) {
-            now.idleTicks = 0;
+            now.idleness.renew();
         }
         return now;
     }
@@ -234,7 +241,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         if (ticksUntilTrim == 0) {
             busyFiles().addUntrimmed(this);
         }
-        ticksUntilTrim = IDLE_TICKS_MAX;
+        ticksUntilTrim = TRIM_TICKS;
     }
 
     @Override
@@ -292,7 +299,11 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         TailPool pool = busyFiles().pool();
         // An append that finds no room would wait for the disk, and its whole loop with it.
         boolean hasRoom = roomBytes >= 2 * (end - from) && !pool.isShort();
-        boolean isDirect = mayBypassCache && !now.isSlow && now.cachedTicks == 0 && hasRoom;
+        boolean isDirect =
+                mayBypassCache
+                        && now.buffering == Buffering.PIECES
+                        && now.cachedTicks == 0
+                        && hasRoom;
         if (isDirect && end - from > directBytesMax) {
             end =
                     Math.min(
@@ -341,21 +352,13 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         }
         now.cachedTicks =
                 disk.takeLaggingReader() ? CACHED_TICKS : Math.max(0, now.cachedTicks - 1);
-        if (now.isSlow
-                && ++now.ticks % SLOW_TICKS != 0
-                && !isSealed
-                && !disk.volume().space().isScarce()) {
-            long end = now.chunks.endPosition();
-            if (end == now.tickedPosition) {
-                drain();
-            }
-            now.tickedPosition = end;
-            return;
-        }
-        if (isSealed || now.idleTicks >= IDLE_TICKS_MAX || disk.volume().space().isScarce()) {
-            writeThrough();
-        } else if (now.idleTicks++ > 0) {
-            drain();
+        boolean mustEnd = isSealed || disk.volume().space().isScarce();
+        switch (mustEnd
+                ? Release.MEMORY_AND_SPACE
+                : now.idleness.onTick(now.chunks.endPosition())) {
+            case NOTHING -> {}
+            case MEMORY -> drain();
+            case MEMORY_AND_SPACE -> writeThrough();
         }
     }
 
@@ -376,7 +379,7 @@ final class BufferedFile implements AppendFile, SharedChannel, BusyFiles.Entry {
         busy = null;
         now.chunks.dropBefore(Long.MAX_VALUE);
         busyFiles().remove(this);
-        file.endBusy(now.isSlow);
+        file.endBusy(now.buffering);
     }
 
     @Override

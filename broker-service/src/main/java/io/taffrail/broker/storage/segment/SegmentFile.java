@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.segment;
 
 import io.taffrail.broker.storage.LogFiles;
+import io.taffrail.broker.storage.volume.Buffering;
 import io.taffrail.broker.storage.volume.LogDisk;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.kernel.disk.AppendFile;
@@ -371,23 +372,23 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
     }
 
     /** Keeps the file open until {@link #endBusy}; false if too many files are busy. */
-    boolean tryBeginBusy(boolean isSlow) throws IOException {
+    boolean tryBeginBusy(Buffering buffering) throws IOException {
         use();
-        if (disk.volume().openFiles().tryAddBusy(isSlow)) {
+        if (disk.volume().openFiles().tryAddBusy(buffering)) {
             return true;
         }
         release();
         return false;
     }
 
-    void endBusy(boolean isSlow) {
+    void endBusy(Buffering buffering) {
         try {
             Objects.requireNonNull(file).closeUncached();
         } catch (IOException e) {
             writeFailure = e;
         }
         release();
-        disk.volume().openFiles().removeBusy(isSlow);
+        disk.volume().openFiles().removeBusy(buffering);
     }
 
     /** Whether appends of that many bytes from the position on are now certain to have space. */

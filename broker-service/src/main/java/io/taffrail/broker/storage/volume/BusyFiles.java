@@ -47,8 +47,10 @@ public final class BusyFiles {
     }
 
     /** Makes memory available; false if appends must go to their files. It can take long. */
-    public boolean prepare(boolean isSlow) {
-        return isEnabled && canPreallocate() && (isSlow || pool.replenish());
+    public boolean prepare(Buffering buffering) {
+        return isEnabled
+                && canPreallocate()
+                && (buffering == Buffering.APPENDS || pool.replenish());
     }
 
     /** Only on a file system where logs can be busy: others return such space themselves. */

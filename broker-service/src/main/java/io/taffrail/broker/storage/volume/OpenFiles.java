@@ -34,12 +34,12 @@ public final class OpenFiles {
     private final Semaphore pins;
     private final int busyMax;
     private int busy;
-    private final Semaphore slowFiles;
+    private final Semaphore bufferingAppends;
 
     public OpenFiles(int capacity) {
         this.capacity = capacity;
         this.pins = new Semaphore(capacity / 2);
-        this.slowFiles = new Semaphore(capacity / 4);
+        this.bufferingAppends = new Semaphore(capacity / 4);
         this.busyMax = Math.max(2, capacity / 8);
     }
 
@@ -74,19 +74,19 @@ public final class OpenFiles {
         return busy;
     }
 
-    /** A busy log keeps its file open, and a fast one a second descriptor for direct writes. */
-    public synchronized boolean tryAddBusy(boolean isSlow) {
-        if (isSlow) {
-            return slowFiles.tryAcquire();
+    /** Counts a file that must stay open; false if too many do. */
+    public synchronized boolean tryAddBusy(Buffering buffering) {
+        if (buffering == Buffering.APPENDS) {
+            return bufferingAppends.tryAcquire();
         }
         boolean hasRoom = busy < busyMax;
         busy += hasRoom ? 1 : 0;
         return hasRoom;
     }
 
-    public synchronized void removeBusy(boolean isSlow) {
-        if (isSlow) {
-            slowFiles.release();
+    public synchronized void removeBusy(Buffering buffering) {
+        if (buffering == Buffering.APPENDS) {
+            bufferingAppends.release();
         } else {
             busy--;
         }
