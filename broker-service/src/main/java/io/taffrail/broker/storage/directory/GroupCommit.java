@@ -12,7 +12,6 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,8 +34,8 @@ public abstract class GroupCommit implements LogSyncs {
 
     private static final long FULL_DISK_RETRY_MS = 1000;
 
-    /** A tail lets smaller ones pass, until this many times its size has been committed. */
-    private static final long PASSED_FACTOR = 32;
+    /** This many tails are worth a commit, which then runs while their loop writes the next. */
+    private static final int EARLY_COMMIT_TAILS = 128;
 
     private final LogDirectory directory;
     private final Journal journal;
@@ -46,8 +45,7 @@ public abstract class GroupCommit implements LogSyncs {
     private final DiskObserver observer;
 
     // Guarded by this.
-    private List<Sync> waiting = new ArrayList<>();
-    private long takenBytes;
+    private final CommitQueue<Sync> waiting;
     private final Set<Loop> aboutToWake = new HashSet<>();
 
     /**
@@ -55,10 +53,7 @@ public abstract class GroupCommit implements LogSyncs {
      */
     private volatile boolean closed;
 
-    /**
-     * @param rank the lowest goes first if not all fit into one commit
-     */
-    private record Sync(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced, long rank) {}
+    private record Sync(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced) {}
 
     /**
      * @param observer receives the duration of each sync
@@ -68,6 +63,7 @@ public abstract class GroupCommit implements LogSyncs {
         this.clock = clock;
         this.observer = observer;
         journal = directory.journal();
+        waiting = new CommitQueue<>(journal.roomBytes(), clock.nanoTime());
         writeOnce = new WriteOnce(clock.nanoTime());
         plan =
                 new CommitPlan(
@@ -97,13 +93,15 @@ public abstract class GroupCommit implements LogSyncs {
         if (task == null) {
             return;
         }
-        var sync =
-                new Sync(log, loop, task, onSynced, takenBytes + PASSED_FACTOR * task.tailBytes());
+        var sync = new Sync(log, loop, task, onSynced);
         if (!plan.isForJournal(task)) {
             syncFiles(sync);
             return;
         }
-        waiting.add(sync);
+        waiting.add(sync, task.log(), task.tailBytes());
+        if (waiting.size() == EARLY_COMMIT_TAILS) {
+            wakeCommitter();
+        }
         if (aboutToWake.add(loop)) {
             // The other logs of this loop iteration go into the same frame.
             loop.whenIdle(() -> wake(loop));
@@ -124,16 +122,8 @@ public abstract class GroupCommit implements LogSyncs {
         if (waiting.isEmpty()) {
             return List.of();
         }
-        long bytesMax = closed ? Long.MAX_VALUE / 2 : scheduler().commitBytes();
-        waiting.sort(Comparator.comparingLong(Sync::rank));
-        int count = 0;
-        for (long until = takenBytes + bytesMax;
-                count < waiting.size() && takenBytes < until;
-                count++) {
-            takenBytes += waiting.get(count).task.tailBytes();
-        }
-        List<Sync> taken = waiting.subList(0, count);
-        waiting = new ArrayList<>(waiting.subList(count, waiting.size()));
+        List<Sync> taken =
+                waiting.take(closed ? Long.MAX_VALUE : scheduler().commitBytes(), clock.nanoTime());
         if (!waiting.isEmpty()) {
             wakeCommitter();
         }

@@ -57,7 +57,7 @@ public final class SyncTask {
     }
 
     /** The name of the log's directory. */
-    String log() {
+    public String log() {
         return log;
     }
 

@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadLoop implements Loop {
 
+    /**
+     * With more at once, finished work would wait in the mailbox behind thousands of partitions.
+     */
+    private static final int IDLE_TASKS_PER_TURN = 64;
+
     private final WakeUps.LoopThread thread;
     private final Clock clock;
     private final int mailboxLimit;
@@ -158,7 +163,9 @@ public final class ThreadLoop implements Loop {
 
     private boolean runIdleTasks() {
         boolean worked = false;
-        for (int left = idleTasks.size(); left > 0 && !closed; left--) {
+        for (int left = Math.min(idleTasks.size(), IDLE_TASKS_PER_TURN);
+                left > 0 && !closed;
+                left--) {
             runTask(idleTasks.remove());
             worked = true;
         }
