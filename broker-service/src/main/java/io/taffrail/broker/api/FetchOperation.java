@@ -408,8 +408,10 @@ final class FetchOperation {
         synchronized (session) {
             List<Position> grown = session.takeGrown();
             // Downloads are planned for all partitions together.
-            if (grown.stream()
-                    .noneMatch(each -> isRemote(tieredLog(find(each.key)), each.requested))) {
+            if (grown.size() < session.toCheckCount()
+                    && grown.stream()
+                            .noneMatch(
+                                    each -> isRemote(tieredLog(find(each.key)), each.requested))) {
                 Outcome grownOutcome = read(grown);
                 if (!grownOutcome.mustRespond && grownOutcome.bytes == 0) {
                     return;

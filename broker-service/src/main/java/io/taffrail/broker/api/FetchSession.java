@@ -202,6 +202,10 @@ final class FetchSession {
         return List.copyOf(toCheck.values());
     }
 
+    int toCheckCount() {
+        return toCheck.size();
+    }
+
     /** Returns the partitions that have grown since the last call, and marks them for checking. */
     List<Position> takeGrown() {
         List<Position> taken = new ArrayList<>();

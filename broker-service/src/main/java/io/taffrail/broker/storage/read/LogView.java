@@ -16,6 +16,7 @@ import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.EndedTransactions.Aborted;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,10 @@ public final class LogView implements ReadableLog {
 
     /** Verifying more than this would delay an event loop. */
     private static final int QUICK_VERIFY_BYTES = 64 << 10;
+
+    /** A new buffer for each partition of each fetch would be half of what a broker allocates. */
+    private static final ThreadLocal<ByteBuffer> CHUNK =
+            ThreadLocal.withInitial(BatchScanner::newChunk);
 
     private final long logStartOffset;
     private final long endOffset;
@@ -323,7 +328,7 @@ public final class LogView implements ReadableLog {
             throws IOException {
         Segment segment = segments[slot];
         long size = sizeOf(slot);
-        BatchScanner scanner = segment.scanFrom(startOffset, size);
+        BatchScanner scanner = segment.scanFrom(startOffset, size, CHUNK.get());
         BatchHeader header = scanner.header();
         do {
             if (!scanner.next()) {
@@ -395,10 +400,11 @@ public final class LogView implements ReadableLog {
         return verifier.position();
     }
 
+    /** Invalidates the caller's scanner. */
     private static long endByOffset(Segment segment, long size, long firstBatchEnd, long maxOffset)
             throws IOException {
         long end = firstBatchEnd;
-        BatchScanner scanner = segment.scanFrom(maxOffset, size);
+        BatchScanner scanner = segment.scanFrom(maxOffset, size, CHUNK.get());
         while (scanner.next()) {
             if (scanner.header().lastOffset() >= maxOffset) {
                 return Math.max(end, scanner.position());

@@ -20,7 +20,7 @@ public final class BatchScanner {
     private final ReadableFile file;
     private final long endPosition;
     private final BatchHeader header = new BatchHeader();
-    private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+    private final ByteBuffer chunk;
     private long chunkPosition;
     private long position;
     private long nextPosition;
@@ -32,11 +32,28 @@ public final class BatchScanner {
      * @param offsetMin no batch from here on may start before this offset
      */
     public BatchScanner(ReadableFile file, long startPosition, long endPosition, long offsetMin) {
+        this(file, startPosition, endPosition, offsetMin, newChunk());
+    }
+
+    /**
+     * @param chunk from {@link #newChunk}; an earlier scanner that has it becomes invalid
+     */
+    BatchScanner(
+            ReadableFile file,
+            long startPosition,
+            long endPosition,
+            long offsetMin,
+            ByteBuffer chunk) {
+        this.chunk = chunk;
         this.file = file;
         this.endPosition = endPosition;
         this.nextPosition = startPosition;
         this.offsetMin = offsetMin;
         chunk.limit(0);
+    }
+
+    public static ByteBuffer newChunk() {
+        return ByteBuffer.allocate(CHUNK_BYTES);
     }
 
     /** Moves to the next batch; false at the end of the range or at a fault. */
@@ -52,7 +69,8 @@ public final class BatchScanner {
         }
         long at = position - chunkPosition;
         if (at < 0 || at + BatchHeader.SIZE_BYTES > chunk.limit()) {
-            chunk.clear();
+            // A read beyond the end of the file would cost a second system call.
+            chunk.clear().limit((int) Math.min(CHUNK_BYTES, left));
             chunkPosition = position;
             file.read(chunk, position);
             chunk.flip();

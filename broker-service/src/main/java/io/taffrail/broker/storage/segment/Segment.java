@@ -442,10 +442,16 @@ public final class Segment {
 
     /** A scanner that starts at or before the batch that contains the offset. */
     public BatchScanner scanFrom(long offset, long endPosition) throws IOException {
+        return scanFrom(offset, endPosition, BatchScanner.newChunk());
+    }
+
+    /** The same with a buffer that the caller reuses. */
+    public BatchScanner scanFrom(long offset, long endPosition, ByteBuffer chunk)
+            throws IOException {
         try {
-            return scanAt(offsetIndex.positionAtOrBefore(offset), offset, endPosition);
+            return scanAt(offsetIndex.positionAtOrBefore(offset), offset, endPosition, chunk);
         } catch (EOFException lostIndex) {
-            return scanAt(0, offset, endPosition);
+            return scanAt(0, offset, endPosition, chunk);
         }
     }
 
@@ -471,24 +477,29 @@ public final class Segment {
 
     /** A scanner that starts at or before the batch that contains the byte. */
     public BatchScanner scanFromByte(long bytePosition, long endPosition) throws IOException {
+        ByteBuffer chunk = BatchScanner.newChunk();
         try {
             return scanAt(
-                    offsetIndex.positionAtOrBeforeByte(bytePosition), Long.MAX_VALUE, endPosition);
+                    offsetIndex.positionAtOrBeforeByte(bytePosition),
+                    Long.MAX_VALUE,
+                    endPosition,
+                    chunk);
         } catch (EOFException lostIndex) {
-            return scanAt(0, Long.MAX_VALUE, endPosition);
+            return scanAt(0, Long.MAX_VALUE, endPosition, chunk);
         }
     }
 
     /** Falls back to the start of the segment if a damaged index points to the wrong position. */
-    private BatchScanner scanAt(long start, long offset, long endPosition) throws IOException {
+    private BatchScanner scanAt(long start, long offset, long endPosition, ByteBuffer chunk)
+            throws IOException {
         if (start > 0 && start < endPosition) {
-            var scanner = new BatchScanner(file(), start, endPosition, baseOffset);
+            var scanner = new BatchScanner(file(), start, endPosition, baseOffset, chunk);
             if (scanner.next() && scanner.header().baseOffset() <= offset) {
                 scanner.rewindTo(start, baseOffset);
                 return scanner;
             }
         }
-        return new BatchScanner(file(), 0, endPosition, baseOffset);
+        return new BatchScanner(file(), 0, endPosition, baseOffset, chunk);
     }
 
     /** Truncates the log file to the position, and the indexes to the corresponding offset. */

@@ -179,8 +179,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
         int capacityBytes = current == null ? 0 : current.capacity();
         if (arrivedBytes > capacityBytes) {
             // Doubling keeps the copying linear while memory follows what has really arrived.
-            long wantedBytes =
-                    Math.max(2L * capacityBytes, Math.max(FIRST_CHUNK_BYTES, arrivedBytes));
+            long wantedBytes = Math.max(FIRST_CHUNK_BYTES, 2L * arrivedBytes);
             capacityBytes = (int) Math.min(length, wantedBytes);
         }
         if (!gate.reserves(capacityBytes, arrivedBytes == length)) {

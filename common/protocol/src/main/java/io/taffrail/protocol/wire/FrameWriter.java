@@ -135,7 +135,10 @@ public final class FrameWriter implements Writable {
         if (!hasRoom.test(Integer.toUnsignedLong(bufferBytes))) {
             return List.of();
         }
-        var writer = new FrameWriter(allocator, bufferBytes, mayCopy);
+        // Room for the records that will be copied saves growing the buffer.
+        int recordBytes = size.totalSize() - size.sizeExcludingZeroCopy();
+        int copiedBytes = mayCopy && recordBytes <= COPY_BELOW_BYTES ? recordBytes : 0;
+        var writer = new FrameWriter(allocator, bufferBytes + copiedBytes, mayCopy);
         try {
             writer.buffer.writeInt(size.totalSize());
             header.write(writer, cache, headerVersion);
