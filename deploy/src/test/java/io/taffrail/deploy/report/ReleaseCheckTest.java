@@ -1,0 +1,85 @@
+package io.taffrail.deploy.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.deploy.containers.Shell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The script in a small repository, whose steps print what a file of their name says. */
+class ReleaseCheckTest {
+    @TempDir Path tree;
+
+    @BeforeEach
+    void createRepository() throws Exception {
+        Files.createDirectories(tree.resolve("deploy/tools"));
+        Files.copy(Path.of("tools/release-check"), tree.resolve("deploy/tools/release-check"));
+        Shell created =
+                run(
+                        """
+                        mkdir bench target
+                        echo target >.gitignore
+                        printf 'disks x\\nstorage y\\n' >deploy/tools/swarm-parts.txt
+                        echo 'echo 1.0.0' | tee deploy/release deploy/tools/earlier-release bench/upgrade bench/regression
+                        echo 'if [ -f "target/$2" ]; then . "target/$2"; fi' >test
+                        chmod -R +x test deploy bench
+                        git init -q && git config user.name test && git config user.email test@example.com
+                        git config commit.gpgsign false && git add . && git commit -qm first
+                        """);
+        assertThat(created.exitCode()).as(created.output()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    echo PASSED: 3 passed, 0 failed, 10 skipped in 1 min 2 s | not run: 10 of its tests
+                    echo No test ran.; echo FAILED; exit 1                   | not run: all of its tests
+                    echo test: missing prerequisites: Go; exit 1             | not run: missing prerequisites: Go
+                    kill -9 $PPID                                            | not run: interrupted
+                    git commit -q --allow-empty -m second                    | not run: the tree changed
+                    exit 1                                                   | FAILED
+                    """)
+    void onlyWhatHasNotPassedIsResumed(String behaviour, String result) throws Exception {
+        Files.writeString(tree.resolve("target/storage"), behaviour);
+        assertThat(run("check").exitCode()).isNotZero();
+        assertThat(run("check --status").output())
+                .containsPattern("disks .* passed")
+                .containsPattern("storage .* " + result);
+
+        Shell resumed = run("rm target/storage && check");
+
+        assertThat(resumed.exitCode()).isZero();
+        assertThat(resumed.output()).contains("storage: passed").doesNotContain("disks: ");
+    }
+
+    @Test
+    void aResultBelongsToItsCommitAndTheDescendants() throws Exception {
+        run("check && git commit -q --allow-empty -m fix");
+
+        assertThat(run("check disks").output())
+                .containsPattern("disks +\\w{9} +0 .* passed")
+                .containsPattern("storage +\\w{9} +1 .* passed");
+        assertThat(run("git reset -q HEAD~ && check --status").output())
+                .containsPattern("disks .* not run");
+        assertThat(run("touch changed && check").output()).contains("Commit or stash");
+    }
+
+    private Shell run(String script) throws Exception {
+        return Shell.run(
+                Map.of(),
+                Duration.ofSeconds(60),
+                "sh",
+                "-ec",
+                "exec 2>&1; cd \"$0\"; check() { deploy/tools/release-check \"$@\"; }; " + script,
+                tree.toString());
+    }
+}
