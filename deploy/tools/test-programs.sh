@@ -2,6 +2,8 @@
 # The programs that the selected tests need. Sourced by ./test, after prerequisites.sh. The tests get the paths in CHROMIUM, COMPOSE, NGINX, PYTHON, POSTGRES_BIN and
 # KAFKA_GO_PATH; set these variables for programs in other places.
 
+may_install() { [ -z "$named_tests" ] && has micromamba; }
+
 find_chromium() {
   for candidate in "${CHROMIUM:-}" chromium chromium-browser google-chrome '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome' \
     /Applications/Chromium.app/Contents/MacOS/Chromium; do
@@ -64,7 +66,7 @@ check_kubernetes_programs() {
   kubernetes=${XDG_CACHE_HOME:-$HOME/.cache}/taffrail/kubernetes
   set -- micromamba create -y -q -p "$kubernetes" --override-channels -c conda-forge kubernetes-helm kubernetes-client kubernetes-server etcd
   export PATH="$PATH:$kubernetes/bin"
-  if ! has_kubernetes && has micromamba; then
+  if ! has_kubernetes && may_install; then
     echo "test: installing Helm, kubectl, kube-apiserver, kube-controller-manager and etcd in $kubernetes" >&2
     "$@" >/dev/null </dev/null || true
   fi
@@ -74,7 +76,7 @@ check_kubernetes_programs() {
 check_conda_program() { # name, its package in conda-forge and Homebrew, command
   conda_prefix=${XDG_CACHE_HOME:-$HOME/.cache}/taffrail/$2
   export PATH="$PATH:$conda_prefix/bin"
-  if ! has "$3" && has micromamba; then
+  if ! has "$3" && may_install; then
     echo "test: installing $1 in $conda_prefix" >&2
     micromamba create -y -q -p "$conda_prefix" --override-channels -c conda-forge "$2" >/dev/null </dev/null || true
   fi
@@ -88,7 +90,7 @@ has_librdkafka() { "$LIBRDKAFKA_PYTHON" -c 'import confluent_kafka as c; assert 
 check_librdkafka() {
   librdkafka=${XDG_CACHE_HOME:-$HOME/.cache}/taffrail/librdkafka
   export LIBRDKAFKA_PYTHON="${LIBRDKAFKA_PYTHON:-$librdkafka/bin/python}"
-  if ! has_librdkafka && has micromamba; then
+  if ! has_librdkafka && may_install; then
     echo "test: installing librdkafka in $librdkafka" >&2
     micromamba create -y -q -p "$librdkafka" --override-channels -c conda-forge 'python-confluent-kafka>=2.12' >/dev/null </dev/null || true
   fi
@@ -108,7 +110,7 @@ find_compose() { # additional candidates …
 # Debian 12 has only Compose 1.
 check_compose() {
   compose=${XDG_CACHE_HOME:-$HOME/.cache}/taffrail/compose
-  if ! find_compose "'$compose/bin/docker-compose'" && has micromamba; then
+  if ! find_compose "'$compose/bin/docker-compose'" && may_install; then
     echo "test: installing Compose in $compose" >&2
     micromamba create -y -q -p "$compose" --override-channels -c conda-forge docker-compose >/dev/null </dev/null || true
   fi
