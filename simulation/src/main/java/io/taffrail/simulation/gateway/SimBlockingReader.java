@@ -11,11 +11,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** A gateway's client for code that blocks on its responses. */
 record SimBlockingReader(SimGateway gateway, SimThreads threads) implements PartitionReader {
-    @Override
-    public CompletableFuture<CallResult<Fetched>> fetch(
-            TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
-        return fetch(partition, offset, maxBytes, maxWaitMs, Isolation.UNCOMMITTED);
-    }
 
     @Override
     public CompletableFuture<CallResult<Fetched>> fetch(
@@ -27,11 +22,6 @@ record SimBlockingReader(SimGateway gateway, SimThreads threads) implements Part
         return threads.joinable(
                 gateway.process,
                 gateway.client.fetch(partition, offset, maxBytes, maxWaitMs, isolation));
-    }
-
-    @Override
-    public CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs) {
-        return offset(partition, timestampMs, Isolation.UNCOMMITTED);
     }
 
     @Override

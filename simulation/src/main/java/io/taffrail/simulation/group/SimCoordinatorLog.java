@@ -1,6 +1,7 @@
 package io.taffrail.simulation.group;
 
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.PartitionWriter;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
@@ -101,14 +102,18 @@ final class SimCoordinatorLog {
 
         @Override
         public CompletableFuture<CallResult<Fetched>> fetch(
-                TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+                TopicPartition partition,
+                long offset,
+                int maxBytes,
+                int maxWaitMs,
+                Isolation isolation) {
             int known = knownEpoch.getAsInt();
             return send(() -> readInEpoch(known, () -> read(offset)));
         }
 
         @Override
         public CompletableFuture<CallResult<Long>> offset(
-                TopicPartition partition, long timestampMs) {
+                TopicPartition partition, long timestampMs, Isolation isolation) {
             int known = knownEpoch.getAsInt();
             return send(() ->
                     readInEpoch(known, () -> timestampMs == EARLIEST ? 0L : (Long) endOffset));

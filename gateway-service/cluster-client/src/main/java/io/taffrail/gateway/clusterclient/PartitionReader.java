@@ -35,28 +35,28 @@ public interface PartitionReader {
      * is true.
      */
     CompletableFuture<CallResult<Fetched>> fetch(
-            TopicPartition partition, long offset, int maxBytes, int maxWaitMs);
-
-    /** As above, with the given isolation level. */
-    default CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition,
             long offset,
             int maxBytes,
             int maxWaitMs,
-            Isolation isolation) {
-        return fetch(partition, offset, maxBytes, maxWaitMs);
+            Isolation isolation);
+
+    /** As above, with this reader's isolation level. */
+    default CompletableFuture<CallResult<Fetched>> fetch(
+            TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+        return fetch(partition, offset, maxBytes, maxWaitMs, Isolation.UNCOMMITTED);
     }
 
     /**
      * The first offset whose timestamp is at or after the given one, or the log end if there is
      * none. {@link #EARLIEST} and {@link #LATEST} request the log start and end.
      */
-    CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs);
+    CompletableFuture<CallResult<Long>> offset(
+            TopicPartition partition, long timestampMs, Isolation isolation);
 
-    /** As above, with the log end of the given isolation level. */
-    default CompletableFuture<CallResult<Long>> offset(
-            TopicPartition partition, long timestampMs, Isolation isolation) {
-        return offset(partition, timestampMs);
+    /** As above, with the log end of this reader's isolation level. */
+    default CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs) {
+        return offset(partition, timestampMs, Isolation.UNCOMMITTED);
     }
 
     /** As {@link #offset} for many partitions, with one request to each leader. */

@@ -24,14 +24,18 @@ class ReadCursorTest {
             new PartitionReader() {
                 @Override
                 public CompletableFuture<CallResult<Fetched>> fetch(
-                        TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+                        TopicPartition partition,
+                        long offset,
+                        int maxBytes,
+                        int maxWaitMs,
+                        Isolation isolation) {
                     return CompletableFuture.completedFuture(
                             responses.size() > 1 ? responses.removeFirst() : responses.getFirst());
                 }
 
                 @Override
                 public CompletableFuture<CallResult<Long>> offset(
-                        TopicPartition partition, long timestampMs) {
+                        TopicPartition partition, long timestampMs, Isolation isolation) {
                     throw new UnsupportedOperationException();
                 }
 
@@ -58,7 +62,11 @@ class ReadCursorTest {
                 new PartitionReader() {
                     @Override
                     public CompletableFuture<CallResult<Fetched>> fetch(
-                            TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+                            TopicPartition partition,
+                            long offset,
+                            int maxBytes,
+                            int maxWaitMs,
+                            Isolation isolation) {
                         return CompletableFuture.completedFuture(
                                 CallResult.failure(
                                         requested.isEmpty()
@@ -69,7 +77,7 @@ class ReadCursorTest {
 
                     @Override
                     public CompletableFuture<CallResult<Long>> offset(
-                            TopicPartition partition, long timestampMs) {
+                            TopicPartition partition, long timestampMs, Isolation isolation) {
                         throw new UnsupportedOperationException();
                     }
 

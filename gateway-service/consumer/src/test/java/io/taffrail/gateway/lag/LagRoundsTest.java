@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
 import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.clusterclient.PartitionReader;
@@ -54,15 +55,19 @@ class LagRoundsTest {
         return new PartitionReader() {
             @Override
             public CompletableFuture<CallResult<Fetched>> fetch(
-                    TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
-                return cluster.fetch(partition, offset, maxBytes, maxWaitMs);
+                    TopicPartition partition,
+                    long offset,
+                    int maxBytes,
+                    int maxWaitMs,
+                    Isolation isolation) {
+                return cluster.fetch(partition, offset, maxBytes, maxWaitMs, isolation);
             }
 
             @Override
             public CompletableFuture<CallResult<Long>> offset(
-                    TopicPartition partition, long timestampMs) {
+                    TopicPartition partition, long timestampMs, Isolation isolation) {
                 requested.add(partition);
-                return cluster.offset(partition, timestampMs);
+                return cluster.offset(partition, timestampMs, isolation);
             }
         };
     }

@@ -3,6 +3,7 @@ package io.taffrail.gateway.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
@@ -41,17 +42,22 @@ class SearchInPartsTest {
 
         @Override
         public CompletableFuture<CallResult<Fetched>> fetch(
-                TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+                TopicPartition partition,
+                long offset,
+                int maxBytes,
+                int maxWaitMs,
+                Isolation isolation) {
             if (random.nextInt(50) == 0) {
                 cluster.rejectNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER);
             }
-            return cluster.fetch(partition, offset, 1 + random.nextInt(2_000), maxWaitMs);
+            return cluster.fetch(
+                    partition, offset, 1 + random.nextInt(2_000), maxWaitMs, isolation);
         }
 
         @Override
         public CompletableFuture<CallResult<Long>> offset(
-                TopicPartition partition, long timestampMs) {
-            return cluster.offset(partition, timestampMs);
+                TopicPartition partition, long timestampMs, Isolation isolation) {
+            return cluster.offset(partition, timestampMs, isolation);
         }
     }
 

@@ -111,13 +111,17 @@ class PositionsTest {
 
         @Override
         public CompletableFuture<CallResult<Fetched>> fetch(
-                TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+                TopicPartition partition,
+                long offset,
+                int maxBytes,
+                int maxWaitMs,
+                Isolation isolation) {
             throw new UnsupportedOperationException("positions fetch nothing");
         }
 
         @Override
         public CompletableFuture<CallResult<Long>> offset(
-                TopicPartition partition, long timestampMs) {
+                TopicPartition partition, long timestampMs, Isolation isolation) {
             requested.add(partition);
             return CompletableFuture.completedFuture(
                     partition.equals(moving) && rejections-- > 0

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
@@ -33,15 +34,19 @@ class SlowStartTest {
             new PartitionReader() {
                 @Override
                 public CompletableFuture<CallResult<Fetched>> fetch(
-                        TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+                        TopicPartition partition,
+                        long offset,
+                        int maxBytes,
+                        int maxWaitMs,
+                        Isolation isolation) {
                     fetches.addAndGet(maxWaitMs == 0 ? 1 : 0);
-                    return cluster.fetch(partition, offset, maxBytes, maxWaitMs);
+                    return cluster.fetch(partition, offset, maxBytes, maxWaitMs, isolation);
                 }
 
                 @Override
                 public CompletableFuture<CallResult<Long>> offset(
-                        TopicPartition partition, long timestampMs) {
-                    return cluster.offset(partition, timestampMs);
+                        TopicPartition partition, long timestampMs, Isolation isolation) {
+                    return cluster.offset(partition, timestampMs, isolation);
                 }
             };
 

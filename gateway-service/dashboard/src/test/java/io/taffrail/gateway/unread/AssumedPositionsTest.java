@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.GroupPosition;
+import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.LocalPositions;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
@@ -49,13 +50,17 @@ class AssumedPositionsTest {
     private final class EmptyLog implements PartitionReader {
         @Override
         public CompletableFuture<CallResult<Fetched>> fetch(
-                TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+                TopicPartition partition,
+                long offset,
+                int maxBytes,
+                int maxWaitMs,
+                Isolation isolation) {
             throw new AssertionError();
         }
 
         @Override
         public CompletableFuture<CallResult<Long>> offset(
-                TopicPartition partition, long timestampMs) {
+                TopicPartition partition, long timestampMs, Isolation isolation) {
             return completedFuture(CallResult.of(logStart));
         }
     }

@@ -140,23 +140,12 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
 
     @Override
     public CompletableFuture<CallResult<Fetched>> fetch(
-            TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
-        return fetch(partition, offset, maxBytes, maxWaitMs, Isolation.UNCOMMITTED);
-    }
-
-    @Override
-    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition,
             long offset,
             int maxBytes,
             int maxWaitMs,
             Isolation isolation) {
         return fetches.fetch(partition, offset, maxBytes, maxWaitMs, isolation);
-    }
-
-    @Override
-    public CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs) {
-        return offset(partition, timestampMs, Isolation.UNCOMMITTED);
     }
 
     @Override
