@@ -3,20 +3,17 @@ package io.taffrail.systemtest.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.cli.Taffrail;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.systemtest.Node;
+import io.taffrail.systemtest.Program;
+import io.taffrail.systemtest.TaffrailCommand;
 import io.taffrail.systemtest.http.ConsoleStep;
 import io.taffrail.systemtest.manual.Manual;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -115,11 +112,11 @@ class CommandPageTest {
     @Test
     void aDryRunChangesNothing() {
         run("topic", "create", "tried", "-p", "1");
-        run("topic", "alter", "tried", "-p", "5", "-c", "retention.ms=7", "--dry-run");
-        run("topic", "delete", "tried", "--dry-run");
-        run("produce", "tried", "a", "--dry-run");
-        run("bench", "--dry-run");
-        run("broker", "drain", "1", "--dry-run");
+        runSuccessfully("topic", "alter", "tried", "-p", "5", "-c", "retention.ms=7", "--dry-run");
+        runSuccessfully("topic", "delete", "tried", "--dry-run");
+        runSuccessfully("produce", "tried", "a", "--dry-run");
+        runSuccessfully("bench", "--dry-run");
+        runSuccessfully("broker", "drain", "1", "--dry-run");
 
         JsonNode topic = jsonOf("topic", "describe", "tried").getFirst();
         assertThat(topic.path("partitions")).hasSize(1);
@@ -267,7 +264,16 @@ class CommandPageTest {
     }
 
     /** The output of a command, on either stream. */
+    private static void runSuccessfully(String... words) {
+        Program done = execute(words);
+        assertThat(done.exitCode()).as(done.output()).isZero();
+    }
+
     private static String run(String... words) {
+        return execute(words).output();
+    }
+
+    private static Program execute(String... words) {
         List<String> command = new ArrayList<>(List.of(words));
         boolean asksHttp =
                 List.of("cluster", "broker", "stray", "transaction", "schema", "inbound")
@@ -282,16 +288,6 @@ class CommandPageTest {
         if (asksHttp || asksBoth) {
             command.addAll(List.of("--http", node.httpUrl()));
         }
-        var printed = new ByteArrayOutputStream();
-        PrintStream before = System.out;
-        try (var out = new PrintStream(printed, true, StandardCharsets.UTF_8)) {
-            System.setOut(out);
-            Taffrail.commandLine()
-                    .setErr(new PrintWriter(out, true, StandardCharsets.UTF_8))
-                    .execute(command.toArray(String[]::new));
-        } finally {
-            System.setOut(before);
-        }
-        return printed.toString(StandardCharsets.UTF_8);
+        return TaffrailCommand.run(command.toArray(String[]::new));
     }
 }

@@ -246,6 +246,12 @@ class WireServerTest {
             client.send(large.clear());
             assertThat(client.isClosedByPeer()).isTrue();
         }
+        try (var client = new Client(server.port())) {
+            client.send(produceWithRecords(2, (1 << 20) + 100));
+            await().until(() -> held.exchanges.size() == 1);
+            held.respondAll();
+            assertThat(client.receive().getInt()).isEqualTo(2);
+        }
     }
 
     @Test
@@ -444,7 +450,7 @@ class WireServerTest {
                     random.nextBytes(noise);
                     client.send(ByteBuffer.wrap(noise));
                 } catch (IOException closedWhileWriting) {
-                    assertThat(closedWhileWriting).isNotNull();
+                    // The server may reject the frame before all of it is sent.
                 }
                 bystander.send(heartbeat(i));
                 assertThat(bystander.receive().getInt()).isEqualTo(i);
@@ -477,6 +483,15 @@ class WireServerTest {
                 .putInt(1_000)
                 .putInt(0)
                 .flip();
+    }
+
+    private static ByteBuffer produceWithRecords(int correlationId, int recordBytes) {
+        ByteBuffer empty = produce(correlationId);
+        ByteBuffer request = ByteBuffer.allocate(recordBytes + 100);
+        // Replaces the count of topics: one topic "t" with partition 0.
+        request.put(empty.limit(empty.limit() - Integer.BYTES));
+        request.putInt(1).putShort((short) 1).put((byte) 't').putInt(1).putInt(0);
+        return request.putInt(recordBytes).put(new byte[recordBytes]).flip();
     }
 
     /** A client that writes exactly the given bytes. */
