@@ -6,6 +6,10 @@ import sys
 from confluent_kafka import Consumer, Producer
 
 servers = sys.argv[1]
+if sys.argv[2:] == ["consumer"]:
+    protocol = {"group.protocol": "consumer"}
+else:
+    protocol = {"session.timeout.ms": 6000, "heartbeat.interval.ms": 500}
 stopped = False
 
 
@@ -32,15 +36,21 @@ def consume(topic, group):
             "bootstrap.servers": servers,
             "group.id": group,
             "auto.offset.reset": "earliest",
-            "session.timeout.ms": 6000,
-            "heartbeat.interval.ms": 500,
+            **protocol,
             "auto.commit.interval.ms": 200,
         }
     )
+    held = set()
+
+    # The consumer protocol reports changes, and not the whole assignment.
+    def report(change, partitions):
+        change(p.partition for p in partitions)
+        say("assigned", *sorted(held))
+
     consumer.subscribe(
         [topic],
-        on_assign=lambda _, held: say("assigned", *[p.partition for p in held]),
-        on_revoke=lambda _, held: say("assigned"),
+        on_assign=lambda _, added: report(held.update, added),
+        on_revoke=lambda _, removed: report(held.difference_update, removed),
     )
     while not stopped:
         record = consumer.poll(0.1)

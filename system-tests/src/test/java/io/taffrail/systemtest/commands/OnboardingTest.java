@@ -3,9 +3,9 @@ package io.taffrail.systemtest.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.systemtest.CurrentPython;
 import io.taffrail.systemtest.NodePackages;
 import io.taffrail.systemtest.Program;
-import io.taffrail.systemtest.RegistryPython;
 import io.taffrail.systemtest.SecuredNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ class OnboardingTest {
     @Tag("clients")
     void pythonExchangesProtobufWithImports() throws Exception {
         assertThat(
-                        RegistryPython.run(
+                        CurrentPython.run(
                                         "protobuf_imports.py",
                                         node.httpUrl(),
                                         "pay-operations",

@@ -1,8 +1,8 @@
 package io.taffrail.systemtest.groups;
 
+import io.taffrail.systemtest.CurrentPython;
 import io.taffrail.systemtest.Installed;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,10 +17,8 @@ import java.util.List;
  *       OFFSET KEY VALUE}. On SIGTERM it commits, leaves and exits.
  * </ul>
  *
- * <p>Some libraries are Debian's packages: python3-confluent-kafka 1.7.0, python3-kafka 2.0.2 and
- * kafka-go 0.2.1, which support only classic groups. That kafka-go always sends Produce 2 and Fetch
- * 2, which Kafka removed in 4.0 (KIP-896). Features of its later versions, such as the Writer with
- * an Addr, are not tested.
+ * <p>Debian's Python and Go libraries support only classic groups. Its kafka-go always sends
+ * Produce 2 and Fetch 2, which Kafka removed in 4.0 (KIP-896).
  */
 enum GroupClient {
     JAVA_CLASSIC(java(JavaGroupProgram.class), "classic"),
@@ -29,6 +27,8 @@ enum GroupClient {
     SPRING_CONSUMER(java(SpringGroupProgram.class), "consumer"),
     KCAT(List.of("bash", "kcat/kcat.sh")),
     CONFLUENT_PYTHON(List.of(Installed.PYTHON, "python/confluent.py")),
+    CURRENT_CONFLUENT_CLASSIC(List.of(CurrentPython.NAME, "python/confluent.py")),
+    CURRENT_CONFLUENT_CONSUMER(List.of(CurrentPython.NAME, "python/confluent.py"), "consumer"),
     KAFKA_PYTHON(List.of(Installed.PYTHON, "python/kafka_python.py")),
     KAFKAJS(List.of("node", "node/kafkajs.js")),
     KAFKA_GO(List.of(GroupPrograms.KAFKA_GO.toString())),
@@ -48,7 +48,7 @@ enum GroupClient {
 
     /** Starts the program in a separate process, where it waits for a command. */
     GroupProgram start(String bootstrapServers) {
-        List<String> command = new ArrayList<>(program);
+        List<String> command = CurrentPython.resolve(program);
         command.add(bootstrapServers);
         command.addAll(arguments);
         return GroupProgram.start(this + "", PROGRAMS, command);

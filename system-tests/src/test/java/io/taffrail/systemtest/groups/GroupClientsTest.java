@@ -43,7 +43,13 @@ class GroupClientsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"JAVA_CLASSIC", "JAVA_CONSUMER", "CONFLUENT_PYTHON"})
+    @EnumSource(
+            names = {
+                "JAVA_CLASSIC",
+                "JAVA_CONSUMER",
+                "CONFLUENT_PYTHON",
+                "CURRENT_CONFLUENT_CONSUMER"
+            })
     @Execution(ExecutionMode.CONCURRENT)
     void readsInAGroup(GroupClient client) throws Exception {
         try (var scenario = new GroupScenario(client, node.bootstrapServers(), admin)) {
@@ -58,7 +64,12 @@ class GroupClientsTest {
 
     @ParameterizedTest
     @EnumSource(
-            names = {"JAVA_CLASSIC", "JAVA_CONSUMER", "CONFLUENT_PYTHON"},
+            names = {
+                "JAVA_CLASSIC",
+                "JAVA_CONSUMER",
+                "CONFLUENT_PYTHON",
+                "CURRENT_CONFLUENT_CONSUMER"
+            },
             mode = EnumSource.Mode.EXCLUDE)
     @Execution(ExecutionMode.CONCURRENT)
     @Tag("swarm")

@@ -3,10 +3,10 @@ package io.taffrail.systemtest.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.standalone.Standalone;
+import io.taffrail.systemtest.CurrentPython;
 import io.taffrail.systemtest.Node;
 import io.taffrail.systemtest.NodePackages;
 import io.taffrail.systemtest.Program;
-import io.taffrail.systemtest.RegistryPython;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -67,7 +67,7 @@ class ConfluentSerializersTest {
 
     @Test
     void everyMethodOfThePythonClientWorks() throws Exception {
-        assertThat(RegistryPython.run("registry.py", node.httpUrl()).output().lines())
+        assertThat(CurrentPython.run("registry.py", node.httpUrl()).output().lines())
                 .contains("all methods called");
     }
 }

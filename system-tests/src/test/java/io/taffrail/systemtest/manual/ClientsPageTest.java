@@ -28,8 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the programs of {@code docs/guides/clients.md} with the library versions that it states,
- * against an open and a secured node. Each must send a key to the same partition as the HTTP API.
+ * Runs the programs of {@code docs/guides/clients.md} with the library versions that the manual
+ * states, against an open and a secured node. Each must send a key to the same partition as the
+ * HTTP API.
  */
 @Tag("system")
 @Tag("swarm")
@@ -110,7 +111,9 @@ class ClientsPageTest {
     }
 
     private static Path install(String language) throws IOException {
-        MatchResult row = find("\\| " + language + " \\| `(.+?)` \\| (\\S+) \\|", page);
+        String name = find("\\| " + language + " \\| `(.+?)` \\|", page).group(1);
+        String tested = Files.readString(Path.of("../docs/reference/kafka-compatibility.md"));
+        MatchResult row = find("\\| `(" + Pattern.quote(name) + ")`[^|]*\\| (\\S+) \\|", tested);
         Path library =
                 Files.createDirectories(
                         CACHE.resolve(language.replace(' ', '-') + "-" + row.group(2)));

@@ -2,12 +2,12 @@ package io.taffrail.systemtest.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.systemtest.CurrentPython;
 import io.taffrail.systemtest.Installed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -34,6 +34,7 @@ enum TransactionalClient {
             System.getProperty("java.class.path"),
             JavaTransactionProgram.class.getName()),
     CONFLUENT_PYTHON(Installed.PYTHON, "python/transactions.py"),
+    CURRENT_CONFLUENT(CurrentPython.NAME, "python/transactions.py"),
     KAFKAJS("node", "node/transactions.js");
 
     private static final Path PROGRAMS = Path.of("target", "test-classes", "clients");
@@ -45,7 +46,7 @@ enum TransactionalClient {
     }
 
     Running start(String bootstrapServers, String transactionalId) throws IOException {
-        List<String> command = new ArrayList<>(program);
+        List<String> command = CurrentPython.resolve(program);
         command.add(bootstrapServers);
         command.add(transactionalId);
         var process =
