@@ -49,8 +49,10 @@ document.addEventListener("click", ({ target }) => {
   if (target instanceof HTMLAnchorElement && target.pathname === location.pathname) results.hidden = true;
 });
 document.addEventListener("keydown", (event) => {
-  if (event.key !== "/" || event.target === input) return;
+  const isCtrlK = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k";
+  if (!isCtrlK && (event.key !== "/" || event.target === input)) return;
   event.preventDefault();
+  input.focus();
   input.select();
 });
 document.querySelector<HTMLElement>("#dashboard")!.hidden = !root.pathname.endsWith("/ui/manual/");
