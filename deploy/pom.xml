@@ -13,15 +13,14 @@
     <!-- There is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
     <helm-java.version>0.0.21</helm-java.version>
-    <!-- Boot's is newer, and asks for an engine newer than Debian's. -->
-    <testcontainers-kafka.version>1.21.3</testcontainers-kafka.version>
+    <testcontainers-kafka.version>2.0.5</testcontainers-kafka.version>
   </properties>
 
   <dependencies>
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><version>${helm-java.version}</version><scope>test</scope></dependency>
     <dependency>
       <groupId>org.testcontainers</groupId>
-      <artifactId>kafka</artifactId>
+      <artifactId>testcontainers-kafka</artifactId>
       <version>${testcontainers-kafka.version}</version>
       <scope>test</scope>
       <exclusions>

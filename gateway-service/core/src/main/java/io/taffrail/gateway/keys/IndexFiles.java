@@ -85,6 +85,7 @@ public final class IndexFiles implements IndexSpace.Store {
             for (long left = bytes; left > 0; ) {
                 left -= channel.write(zeros.clear().limit((int) Math.min(left, zeros.capacity())));
             }
+            @SuppressWarnings("MustBeClosedChecker") // The block closes it.
             Arena arena = Arena.ofShared();
             MemorySegment memory = channel.map(FileChannel.MapMode.READ_WRITE, 0, bytes, arena);
             mappedBytes.addAndGet(bytes);

@@ -33,6 +33,7 @@ final class ChunkPool {
                 return kept;
             }
         }
+        @SuppressWarnings("MustBeClosedChecker") // release() closes it.
         Arena arena = Arena.ofShared();
         return new Chunk(arena, arena.allocate(CHUNK_BYTES));
     }
