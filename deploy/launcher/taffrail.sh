@@ -41,7 +41,10 @@ late_c2_options='-XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThresh
 command_options="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 $native_options"
 
 names_collector() {
-  case ${TAFFRAIL_JAVA_OPTS:-} in *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) return 0 ;; *) return 1 ;; esac
+  case "${TAFFRAIL_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
+    *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) return 0 ;;
+    *) return 1 ;;
+  esac
 }
 
 heap_is_below() ( # megabytes
@@ -58,14 +61,16 @@ collector_options() {
     echo -Xms48m -XX:+UseSerialGC
   elif heap_is_below 1024; then
     # The JVM lowers this initial size to the maximum, whereas -Xms would conflict with a smaller -Xmx in TAFFRAIL_JAVA_OPTS.
-    echo -XX:InitialRAMPercentage=100 -XX:+UseG1GC -XX:MaxGCPauseMillis=40 -XX:NewRatio=7 -XX:G1HeapRegionSize=4m -XX:MaxTenuringThreshold=2 -XX:-G1UseConcRefinement
+    echo -XX:InitialRAMPercentage=100 -XX:MaxHeapFreeRatio=100
+    echo -XX:+UseG1GC -XX:MaxGCPauseMillis=40 -XX:NewRatio=7 -XX:G1HeapRegionSize=4m -XX:MaxTenuringThreshold=2 -XX:-G1UseConcRefinement
   else
     echo -Xms48m -XX:+UseG1GC -XX:MaxGCPauseMillis=40
   fi
 }
 
-# Elsewhere, the JVM rejects the option or prints a warning.
+# Elsewhere, and with ZGC, the JVM rejects the option or prints a warning.
 page_options() (
+  if names_collector; then return 0; fi
   { read -r modes </sys/kernel/mm/transparent_hugepage/enabled; } 2>/dev/null || return 0
   case $modes in *'[always]'* | *'[madvise]'*) echo -XX:+UseTransparentHugePages ;; esac
 )
