@@ -47,26 +47,19 @@ names_collector() {
   esac
 }
 
-heap_is_below() ( # megabytes
+# See docs/decisions/0052-a-small-heap-has-the-serial-collector.md.
+collector_options() (
   heap=${TAFFRAIL_HEAP:-256m}
-  case $heap in *[gGtT]) return 1 ;; *[mM]) limit=$1 ;; *[kK]) limit=$(($1 * 1024)) ;; *) limit=$(($1 * 1048576)) ;; esac
-  [ "${heap%[kKmM]}" -lt "$limit" ] 2>/dev/null
-)
-
-# See docs/decisions/0052-nodes-collect-with-g1.md.
-collector_options() {
+  case $heap in *[gGtT]) large=1 ;; *[mM]) large=1024 ;; *[kK]) large=1048576 ;; *) large=1073741824 ;; esac
   if names_collector; then
     echo -Xms48m
-  elif heap_is_below 256; then
-    echo -Xms48m -XX:+UseSerialGC
-  elif heap_is_below 1024; then
-    # The JVM lowers this initial size to the maximum, whereas -Xms would conflict with a smaller -Xmx in TAFFRAIL_JAVA_OPTS.
-    echo -XX:InitialRAMPercentage=100 -XX:MaxHeapFreeRatio=100
-    echo -XX:+UseG1GC -XX:MaxGCPauseMillis=40 -XX:NewRatio=7 -XX:G1HeapRegionSize=4m -XX:MaxTenuringThreshold=2 -XX:-G1UseConcRefinement
-  else
+  elif [ "${heap%[kKmMgGtT]}" -ge "$large" ] 2>/dev/null; then
     echo -Xms48m -XX:+UseG1GC -XX:MaxGCPauseMillis=40
+  else
+    # The JVM lowers this initial size to the maximum, whereas -Xms would conflict with a smaller -Xmx in TAFFRAIL_JAVA_OPTS.
+    echo -XX:+UseSerialGC -XX:InitialRAMPercentage=100 -XX:NewRatio=5 -XX:SurvivorRatio=4
   fi
-}
+)
 
 # Elsewhere, and with ZGC, the JVM rejects the option or prints a warning.
 page_options() (

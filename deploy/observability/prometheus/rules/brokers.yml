@@ -174,7 +174,7 @@ groups:
           description: "The Queues page shows which queue is affected. Add workers, or increase the topic's retention."
 
       - alert: TaffrailHeapAlmostFull
-        expr: max by (cluster, namespace, release, instance) (jvm_memory_usage_after_gc{area="heap"} and on (job, instance) taffrail_build_info) > 0.8
+        expr: max by (cluster, namespace, release, instance) (jvm_memory_usage_after_gc{area="heap"} and on (job, instance) taffrail_build_info) > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -22,7 +22,6 @@ public final class FullMemory {
     private static final String DIRECT = "direct";
     private static final String MOST = "most";
     private static final int PIECE_BYTES = 1 << 20;
-    private static final int RETAINED_BYTES = 1 << 14;
     private static final List<byte[]> RETAINED = new ArrayList<>();
 
     private FullMemory() {}
@@ -39,7 +38,7 @@ public final class FullMemory {
         fill(DIRECT, pid, directory);
     }
 
-    /** Keeps 85% of G1's old generation, which the process survives. */
+    /** Keeps 95% of the serial collector's old generation, which the process survives. */
     public static void ofMostOfTheHeap(long pid, Path directory) throws Exception {
         fill(MOST, pid, directory);
     }
@@ -67,12 +66,12 @@ public final class FullMemory {
         System.gc();
         MemoryUsage old =
                 ManagementFactory.getMemoryPoolMXBeans().stream()
-                        .filter(pool -> pool.getName().equals("G1 Old Gen"))
+                        .filter(pool -> pool.getName().equals("Tenured Gen"))
                         .findFirst()
                         .orElseThrow()
                         .getUsage();
-        for (long used = old.getUsed(); used < old.getMax() * 0.85; used += RETAINED_BYTES) {
-            RETAINED.add(new byte[RETAINED_BYTES]);
+        for (long used = old.getUsed(); used < old.getMax() * 0.95; used += PIECE_BYTES) {
+            RETAINED.add(new byte[PIECE_BYTES]);
         }
         System.gc();
     }

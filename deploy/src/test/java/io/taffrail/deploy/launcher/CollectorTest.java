@@ -15,13 +15,12 @@ class CollectorTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', '', G1",
-        "255m, '', Serial",
-        "1023m, '', G1",
+        "'', '', Serial",
+        "1023m, '', Serial",
         "1024M, '', G1",
         "4g, '', G1",
         "2147483648, '', G1",
-        "131072k, '', Serial",
+        "524288k, '', Serial",
         "4g, -XX:+UseZGC, Z",
         "'', -Xlog:gc -XX:+UseG1GC, G1"
     })
@@ -58,7 +57,7 @@ class CollectorTest {
         "256m, -Xmx128m",
         "256m, -Xms64m",
         "1g, ''",
-        "256m, -XX:+UseSerialGC"
+        "256m, -XX:+UseZGC"
     })
     void theJvmAcceptsTheOptionsWithoutAWarning(
             String heap, String options, @TempDir Path directory) throws Exception {
