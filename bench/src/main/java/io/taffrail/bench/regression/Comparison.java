@@ -17,6 +17,15 @@ record Comparison(double speed, double noise) {
     /** Two JVMs compile the same code differently, which no number of rounds evens out. */
     private static final double NOISE_MIN = 1.05;
 
+    /** A load passes only if its noise cannot hide a speed below this. */
+    private static final double PROVEN_SPEED_MIN = 0.6;
+
+    enum Result {
+        PASSED,
+        SLOWER,
+        INCONCLUSIVE
+    }
+
     static Comparison of(List<Double> ratios) {
         if (ratios.size() < PAIRS_MIN
                 || !ratios.stream().allMatch(each -> each > 0 && Double.isFinite(each))) {
@@ -33,7 +42,10 @@ record Comparison(double speed, double noise) {
                 Math.exp(mean), Math.max(NOISE_MIN, Math.exp(STANDARD_ERRORS * error)));
     }
 
-    boolean isLoss() {
-        return speed * noise < 1;
+    Result result() {
+        if (speed * noise < 1) {
+            return Result.SLOWER;
+        }
+        return speed / noise < PROVEN_SPEED_MIN ? Result.INCONCLUSIVE : Result.PASSED;
     }
 }

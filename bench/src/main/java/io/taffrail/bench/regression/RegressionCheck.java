@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** Runs each load on two builds in turn, prints a Markdown table, and exits with 1 after a loss. */
+/**
+ * Runs each load on two builds in turn, prints a Markdown table, and fails unless all loads pass.
+ */
 public final class RegressionCheck {
     private record Node(Server server, String url, Path directory) {}
 
@@ -22,7 +24,7 @@ public final class RegressionCheck {
         SMALL("Small requests (1/s)", 10, 14),
         FETCH("Fetches (1/s)", 12, 14),
         POST("POSTs (1/s)", 40, 24),
-        REPLAY("Live p99 beside a replay (ms)", 4, 8);
+        REPLAY("Live p99 beside a replay (ms)", 4, 14);
 
         private final String title;
         private final int warmUpPairs;
@@ -60,24 +62,24 @@ public final class RegressionCheck {
                         args, "this", "this-url", "other", "other-url", "directory", "loads");
         System.out.println("| Load | This tree | The other | Speed | Noise | Result |");
         System.out.println("|---|---:|---:|---:|---:|---|");
-        boolean hasLoss = false;
+        boolean hasFailed = false;
         for (String name : options.text("loads").split(",", -1)) {
             Load load = Load.valueOf(name.toUpperCase(Locale.ROOT));
             List<Pair> pairs =
                     measure(load, load.on(node(options, "this")), load.on(node(options, "other")));
-            var result = Comparison.of(pairs.stream().map(load::speed).toList());
+            var comparison = Comparison.of(pairs.stream().map(load::speed).toList());
             System.out.printf(
                     Locale.ROOT,
                     "| %s | %,.1f | %,.1f | %.2f | %.0f %% | %s |%n",
                     load.title,
                     median(pairs, Pair::own),
                     median(pairs, Pair::other),
-                    result.speed(),
-                    100 * (result.noise() - 1),
-                    result.isLoss() ? "SLOWER" : "passed");
-            hasLoss |= result.isLoss();
+                    comparison.speed(),
+                    100 * (comparison.noise() - 1),
+                    comparison.result());
+            hasFailed |= comparison.result() != Comparison.Result.PASSED;
         }
-        System.exit(hasLoss ? 1 : 0);
+        System.exit(hasFailed ? 1 : 0);
     }
 
     private static Node node(LoadOptions options, String name) {

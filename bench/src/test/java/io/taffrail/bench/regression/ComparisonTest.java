@@ -12,6 +12,12 @@ class ComparisonTest {
     private final Random random = new Random(1);
 
     @Test
+    void noiseThatCouldHideALargeLossIsNotAPass() {
+        assertThat(new Comparison(0.8, 2).result()).isEqualTo(Comparison.Result.INCONCLUSIVE);
+        assertThat(new Comparison(2, 2).result()).isEqualTo(Comparison.Result.PASSED);
+    }
+
+    @Test
     void equalBuildsPassOnANoisyMachine() {
         assertThat(lossesIn1000Runs(1, 0.2)).isLessThan(10);
     }
@@ -39,7 +45,7 @@ class ComparisonTest {
                                 .toList())
                 .limit(1000)
                 .map(Comparison::of)
-                .filter(Comparison::isLoss)
+                .filter(each -> each.result() == Comparison.Result.SLOWER)
                 .count();
     }
 }

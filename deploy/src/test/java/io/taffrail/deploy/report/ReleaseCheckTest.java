@@ -44,6 +44,7 @@ class ReleaseCheckTest {
                     echo PASSED: 3 passed, 0 failed, 10 skipped in 1 min 2 s | not run: 10 of its tests
                     echo No test ran.; echo FAILED; exit 1                   | not run: all of its tests
                     echo test: missing prerequisites: Go; exit 1             | not run: missing prerequisites: Go
+                    echo fill-disks is skipped: it needs root                | not run: the faults
                     kill -9 $PPID                                            | not run: interrupted
                     git commit -q --allow-empty -m second                    | not run: the tree changed
                     exit 1                                                   | FAILED
