@@ -263,12 +263,12 @@ class CommandPageTest {
                 .toList();
     }
 
-    /** The output of a command, on either stream. */
     private static void runSuccessfully(String... words) {
         Program done = execute(words);
         assertThat(done.exitCode()).as(done.output()).isZero();
     }
 
+    /** The output of a command, on either stream. */
     private static String run(String... words) {
         return execute(words).output();
     }
