@@ -111,7 +111,7 @@ run_command() { # main class, arguments …
       for option in ${KAFKA_OPTS:-}; do
         case $option in -D*) set -- "$option" "$@" ;; esac
       done
-      if names_collector; then set -- -XX:-UseSerialGC "$@"; fi
+      if names_collector; then command_options=${command_options#-XX:+UseSerialGC }; fi
       set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" "$@" ;;
     *) set -- $command_options -cp "$(class_path cli)" "$@" ;;
   esac
