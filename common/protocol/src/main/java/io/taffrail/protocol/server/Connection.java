@@ -67,6 +67,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
     private final StallWatch stalls;
     private final FrameReader frames;
     private final ReadingPause pause;
+    private final WideRequests wide;
 
     private final Deque<Exchange> inFlight = new ArrayDeque<>();
     private int inFlightBytes;
@@ -112,6 +113,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
                                 : config.requestBytesMax(),
                         intake);
         this.pause = new ReadingPause(this, clock);
+        this.wide = new WideRequests(bytes -> NettyTransport.setReceiveBuffer(channel, bytes));
         this.sentAfterNs = clock.nanoTime() - ACCEPT_NS_MAX;
     }
 
@@ -141,7 +143,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
             return false;
         }
         Exchange last = inFlight.peekLast();
-        if (last != null && (last.isStalled() || inFlight.element().isStalled())) {
+        if (last != null
+                && (wide.isLastWide() || last.isStalled() || inFlight.element().isStalled())) {
             return false;
         }
         boolean isWrite = apiKey == ApiKeys.PRODUCE.id || apiKey == ApiKeys.OFFSET_COMMIT.id;
@@ -156,6 +159,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
     void handle(RequestParser.Parsed parsed, ByteBuf frame, Intake.Leases leases) {
         if (parsed.request() instanceof ApiVersionsRequestData hello) {
             name = PeerName.of(hello, parsed.clientId());
+            wide.onPeerKnown(name, NettyTransport.roundTripUs(channel));
         }
         if (candidate != null && !mayUseNodeReserve(candidate, parsed.api().key())) {
             frame.release();
@@ -174,6 +178,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
                         leases,
                         clock.nanoTime());
         inFlight.add(exchange);
+        wide.onRequest(parsed.request());
         inFlightBytes += exchange.frameBytes();
         heldBytes.add(exchange.frameBytes());
         exchange.attempt(() -> parsed.handler().handle(exchange));

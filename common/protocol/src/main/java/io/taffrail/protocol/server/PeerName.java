@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isOurSoftware whether it multiplexes independent requests on one connection
  * @param isNode whether its client id is also that of a broker or gateway
- * @param skipsInternalTopics whether its pattern subscriptions are known to leave them out
+ * @param isJavaClient whether it is Kafka's own client
  */
-record PeerName(boolean isOurSoftware, boolean isNode, boolean skipsInternalTopics) {
+record PeerName(boolean isOurSoftware, boolean isNode, boolean isJavaClient) {
 
     static final PeerName UNKNOWN = new PeerName(false, false, false);
 
@@ -23,6 +23,11 @@ record PeerName(boolean isOurSoftware, boolean isNode, boolean skipsInternalTopi
         return new PeerName(
                 isOurs,
                 isOurs && clientId != null && NODE.matcher(clientId).matches(),
-                isOurs || hello.clientSoftwareName().equals("apache-kafka-java"));
+                hello.clientSoftwareName().equals("apache-kafka-java"));
+    }
+
+    /** Whether its pattern subscriptions are known to leave them out. */
+    boolean skipsInternalTopics() {
+        return isOurSoftware || isJavaClient;
     }
 }

@@ -1,5 +1,7 @@
 package io.taffrail.protocol.wire;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -20,6 +22,7 @@ import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.kernel.runtime.WakeUps;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -65,6 +68,20 @@ public final class NettyTransport {
 
     public static Class<? extends SocketChannel> channel() {
         return Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
+    }
+
+    /** The kernel's estimate, which only epoll provides. */
+    public static OptionalLong roundTripUs(Channel channel) {
+        return channel instanceof EpollSocketChannel socket && socket.isActive()
+                ? OptionalLong.of(socket.tcpInfo().rtt())
+                : OptionalLong.empty();
+    }
+
+    /** Ends the kernel's automatic sizing. Does nothing if the socket is closed. */
+    public static void setReceiveBuffer(Channel channel, int bytes) {
+        if (channel.isActive()) {
+            channel.config().setOption(ChannelOption.SO_RCVBUF, bytes);
+        }
     }
 
     /** Both methods throw a {@link RejectedExecutionException} once the loop has stopped. */
