@@ -38,10 +38,13 @@ node_options="-Xss512k -XX:MetaspaceSize=256m -XX:MaxDirectMemorySize=${TAFFRAIL
 # once per request would take minutes to reach these 40,000 calls.
 late_c2_options='-XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=10000 -XX:Tier4CompileThreshold=100000'
 
-command_options="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 $native_options"
+command_options="-XX:TieredStopAtLevel=1 $native_options"
 
-names_collector() {
-  case "${TAFFRAIL_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
+# Every JVM reads these.
+inherited_options() { echo "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"; }
+
+names_collector() { # the other options of this JVM
+  case "$1 $(inherited_options)" in
     *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) return 0 ;;
     *) return 1 ;;
   esac
@@ -50,20 +53,24 @@ names_collector() {
 # See docs/decisions/0052-a-small-heap-has-the-serial-collector.md.
 collector_options() (
   heap=${TAFFRAIL_HEAP:-256m}
+  for option in ${TAFFRAIL_JAVA_OPTS:-}; do
+    case $option in -Xmx*) heap=${option#-Xmx} ;; -XX:MaxHeapSize=*) heap=${option#*=} ;; esac
+  done
   case $heap in *[gGtT]) large=1 ;; *[mM]) large=1024 ;; *[kK]) large=1048576 ;; *) large=1073741824 ;; esac
-  if names_collector; then
+  if names_collector "${TAFFRAIL_JAVA_OPTS:-}"; then
     echo -Xms48m
   elif [ "${heap%[kKmMgGtT]}" -ge "$large" ] 2>/dev/null; then
     echo -Xms48m -XX:+UseG1GC -XX:MaxGCPauseMillis=40
   else
-    # The JVM lowers this initial size to the maximum, whereas -Xms would conflict with a smaller -Xmx in TAFFRAIL_JAVA_OPTS.
-    echo -XX:+UseSerialGC -XX:InitialRAMPercentage=100 -XX:NewRatio=5 -XX:SurvivorRatio=4
+    # The JVM lowers this initial size to the maximum, wherever that is set. -Xms0 cancels an inherited size.
+    echo -XX:+UseSerialGC -Xms0 -XX:InitialRAMPercentage=100 -XX:NewRatio=5 -XX:SurvivorRatio=4
   fi
 )
 
 # Elsewhere, and with ZGC, the JVM rejects the option or prints a warning.
 page_options() (
-  if names_collector; then return 0; fi
+  if names_collector "${TAFFRAIL_JAVA_OPTS:-}"; then return 0; fi
+  case $(inherited_options) in *UseTransparentHugePages*) return 0 ;; esac
   { read -r modes </sys/kernel/mm/transparent_hugepage/enabled; } 2>/dev/null || return 0
   case $modes in *'[always]'* | *'[madvise]'*) echo -XX:+UseTransparentHugePages ;; esac
 )
@@ -96,11 +103,12 @@ run_node() { # main class, arguments …
 
 # shellcheck disable=SC2086
 run_command() { # main class, arguments …
+  user_options=
   case " $* " in
     # `sql` reads millions of records: C2 pays off, and all memory except this heap is for its engine. The heap is committed from the start, so that it never
     # runs into the limit that the command sets for itself.
     *' sql '*)
-      set -- -XX:+UseSerialGC -Xms384m -Xmx384m $native_options "-XX:ErrorFile=${TMPDIR:-/tmp}/taffrail-sql-%p.log" \
+      set -- -Xms384m -Xmx384m $native_options "-XX:ErrorFile=${TMPDIR:-/tmp}/taffrail-sql-%p.log" \
         "-XX:ReplayDataFile=${TMPDIR:-/tmp}/taffrail-sql-%p.replay" -cp "$(class_path cli)" "$@" ;;
     # Checksums and encryption are several times faster with C2.
     *' backup '* | *' restore '*) set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" -cp "$(class_path cli)" "$@" ;;
@@ -111,10 +119,11 @@ run_command() { # main class, arguments …
       for option in ${KAFKA_OPTS:-}; do
         case $option in -D*) set -- "$option" "$@" ;; esac
       done
-      if names_collector; then command_options=${command_options#-XX:+UseSerialGC }; fi
+      user_options=${TAFFRAIL_JAVA_OPTS:-}
       set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" "$@" ;;
     *) set -- $command_options -cp "$(class_path cli)" "$@" ;;
   esac
+  names_collector "$user_options" || set -- -XX:+UseSerialGC "$@"
   exec_java "-Dtaffrail.launcher=$launcher" "-Dtaffrail.connect.home=$connect_home" "$@"
 }
 

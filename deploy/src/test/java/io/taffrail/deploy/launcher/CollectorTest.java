@@ -22,6 +22,8 @@ class CollectorTest {
         "2147483648, '', G1",
         "524288k, '', Serial",
         "4g, -XX:+UseZGC, Z",
+        "'', -Xmx4g, G1",
+        "4g, -Xmx8g -XX:MaxHeapSize=300m, Serial",
         "'', -Xlog:gc -XX:+UseG1GC, G1"
     })
     void aNodeGetsOneCollectorThatSuitsItsHeap(
@@ -83,5 +85,36 @@ class CollectorTest {
 
         assertThat(started.exitCode()).as(started.output()).isZero();
         assertThat(started.output()).doesNotContainIgnoringCase("warning");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "up, _JAVA_OPTIONS",
+        "topic list, JAVA_TOOL_OPTIONS",
+        "sql, JDK_JAVA_OPTIONS",
+        "backup, JAVA_TOOL_OPTIONS",
+        "mirror, JAVA_TOOL_OPTIONS"
+    })
+    void anInheritedCollectorStaysTheOnlyOne(
+            String command, String variable, @TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("node.jars"), "a.jar\n");
+        Files.writeString(directory.resolve("cli.jars"), "a.jar\n");
+        Shell started =
+                Shell.run(
+                        Map.of(
+                                "JAVA_HOME",
+                                FakeJava.make(directory.resolve("jre"), "25.0.1").home().toString(),
+                                "lib",
+                                directory.toString(),
+                                "scripts",
+                                "deploy/launcher",
+                                variable,
+                                "-XX:+UseG1GC"),
+                        Duration.ofSeconds(20),
+                        "sh",
+                        "-c",
+                        ". deploy/launcher/taffrail.sh; launch " + command);
+
+        assertThat(started.output()).contains("a.jar").doesNotContain("UseSerialGC");
     }
 }
