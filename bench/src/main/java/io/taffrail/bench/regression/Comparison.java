@@ -17,9 +17,6 @@ record Comparison(double speed, double noise) {
     /** Two JVMs compile the same code differently, which no number of rounds evens out. */
     private static final double NOISE_MIN = 1.05;
 
-    /** A load passes only if its noise cannot hide a speed below this. */
-    private static final double PROVEN_SPEED_MIN = 0.6;
-
     enum Result {
         PASSED,
         SLOWER,
@@ -42,10 +39,13 @@ record Comparison(double speed, double noise) {
                 Math.exp(mean), Math.max(NOISE_MIN, Math.exp(STANDARD_ERRORS * error)));
     }
 
-    Result result() {
+    /**
+     * @param provenSpeed a load passes only if its noise cannot hide a speed below this
+     */
+    Result result(double provenSpeed) {
         if (speed * noise < 1) {
             return Result.SLOWER;
         }
-        return speed / noise < PROVEN_SPEED_MIN ? Result.INCONCLUSIVE : Result.PASSED;
+        return speed / noise < provenSpeed ? Result.INCONCLUSIVE : Result.PASSED;
     }
 }

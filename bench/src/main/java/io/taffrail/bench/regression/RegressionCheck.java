@@ -16,6 +16,9 @@ import java.util.function.ToDoubleFunction;
  * Runs each load on two builds in turn, prints a Markdown table, and fails unless all loads pass.
  */
 public final class RegressionCheck {
+    /** An inconclusive load runs up to this many times as long. */
+    private static final int EXTENSION_FACTOR = 3;
+
     private record Node(Server server, String url, Path directory) {}
 
     private enum Load {
@@ -47,6 +50,21 @@ public final class RegressionCheck {
             };
         }
 
+        Comparison compare(List<Pair> measured) {
+            return Comparison.of(measured.stream().map(this::speed).toList());
+        }
+
+        Comparison.Result result(List<Pair> measured) {
+            // A p99 varies much more than a rate.
+            return compare(measured).result(this == REPLAY ? 0.6 : 0.85);
+        }
+
+        boolean needsMore(List<Pair> measured) {
+            return measured.size() < pairs
+                    || measured.size() < EXTENSION_FACTOR * pairs
+                            && result(measured) == Comparison.Result.INCONCLUSIVE;
+        }
+
         double speed(Pair pair) {
             return this == REPLAY ? pair.other / pair.own : pair.own / pair.other;
         }
@@ -67,7 +85,7 @@ public final class RegressionCheck {
             Load load = Load.valueOf(name.toUpperCase(Locale.ROOT));
             List<Pair> pairs =
                     measure(load, load.on(node(options, "this")), load.on(node(options, "other")));
-            var comparison = Comparison.of(pairs.stream().map(load::speed).toList());
+            var comparison = load.compare(pairs);
             System.out.printf(
                     Locale.ROOT,
                     "| %s | %,.1f | %,.1f | %.2f | %.0f %% | %s |%n",
@@ -76,8 +94,8 @@ public final class RegressionCheck {
                     median(pairs, Pair::other),
                     comparison.speed(),
                     100 * (comparison.noise() - 1),
-                    comparison.result());
-            hasFailed |= comparison.result() != Comparison.Result.PASSED;
+                    load.result(pairs));
+            hasFailed |= load.result(pairs) != Comparison.Result.PASSED;
         }
         System.exit(hasFailed ? 1 : 0);
     }
@@ -91,16 +109,19 @@ public final class RegressionCheck {
 
     private static List<Pair> measure(Load load, Trial own, Trial other) throws Exception {
         var pairs = new ArrayList<Pair>();
-        for (int i = 0; i < load.warmUpPairs + load.pairs; i++) {
+        for (int i = -load.warmUpPairs; load.needsMore(pairs); i++) {
             boolean isOwnFirst = i % 2 == 0;
             double first = (isOwnFirst ? own : other).round();
             double second = (isOwnFirst ? other : own).round();
-            pairs.add(isOwnFirst ? new Pair(first, second) : new Pair(second, first));
-            System.err.println(load + " " + (i - load.warmUpPairs) + " " + pairs.getLast());
+            Pair pair = isOwnFirst ? new Pair(first, second) : new Pair(second, first);
+            System.err.println(load + " " + i + " " + pair);
+            if (i >= 0) {
+                pairs.add(pair);
+            }
         }
         own.end();
         other.end();
-        return pairs.subList(load.warmUpPairs, pairs.size());
+        return pairs;
     }
 
     private static double median(List<Pair> pairs, ToDoubleFunction<Pair> figure) {

@@ -13,8 +13,9 @@ class ComparisonTest {
 
     @Test
     void noiseThatCouldHideALargeLossIsNotAPass() {
-        assertThat(new Comparison(0.8, 2).result()).isEqualTo(Comparison.Result.INCONCLUSIVE);
-        assertThat(new Comparison(2, 2).result()).isEqualTo(Comparison.Result.PASSED);
+        assertThat(new Comparison(0.89, 1.13).result(0.85))
+                .isEqualTo(Comparison.Result.INCONCLUSIVE);
+        assertThat(new Comparison(2, 2).result(0.85)).isEqualTo(Comparison.Result.PASSED);
     }
 
     @Test
@@ -45,7 +46,7 @@ class ComparisonTest {
                                 .toList())
                 .limit(1000)
                 .map(Comparison::of)
-                .filter(each -> each.result() == Comparison.Result.SLOWER)
+                .filter(each -> each.result(0.85) == Comparison.Result.SLOWER)
                 .count();
     }
 }
