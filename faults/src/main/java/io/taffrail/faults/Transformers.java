@@ -20,6 +20,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /**
  * Programs that copy a topic in transactions, and abort every third. Each is the only member of a
@@ -155,19 +156,24 @@ final class Transformers implements AutoCloseable {
     }
 
     private static void rewind(KafkaConsumer<String, String> consumer) {
-        var committed = consumer.committed(consumer.assignment());
-        for (TopicPartition partition : consumer.assignment()) {
+        Set<TopicPartition> assigned = consumer.assignment();
+        var committed = consumer.committed(assigned);
+        for (TopicPartition partition : assigned) {
             var position = committed.get(partition);
-            consumer.seek(partition, position == null ? 0 : position.offset());
+            // A partition that was lost meanwhile resumes at its committed offset.
+            if (consumer.assignment().contains(partition)) {
+                consumer.seek(partition, position == null ? 0 : position.offset());
+            }
         }
     }
 
+    /** A member whose session has expired cannot fetch offsets until its heartbeat notices that. */
     private void retry(Runnable operation) {
         while (true) {
             try {
                 operation.run();
                 return;
-            } catch (TimeoutException e) {
+            } catch (TimeoutException | UnknownMemberIdException e) {
                 if (!copiers.isActive()) {
                     throw e;
                 }
