@@ -26,7 +26,7 @@ record PeerName(boolean isOurSoftware, boolean isNode, boolean isJavaClient) {
                 hello.clientSoftwareName().equals("apache-kafka-java"));
     }
 
-    /** Whether its pattern subscriptions are known to leave them out. */
+    /** Whether its pattern subscriptions are known to leave out internal topics. */
     boolean skipsInternalTopics() {
         return isOurSoftware || isJavaClient;
     }

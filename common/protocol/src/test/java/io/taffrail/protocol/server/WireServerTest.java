@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,6 +36,8 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class WireServerTest {
 
@@ -277,6 +280,31 @@ class WireServerTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The round-trip time comes from epoll")
+    void wideRequestsOfAJavaProducerRunOneAtATime() throws IOException {
+        try (var client = new Client(server.port())) {
+            // v3: no client id, no tags, the software's name and version, no tags
+            client.send(
+                    header(18, 3, 0)
+                            .putShort((short) -1)
+                            .put(
+                                    "\0\22apache-kafka-java\0021\0"
+                                            .getBytes(StandardCharsets.US_ASCII))
+                            .flip());
+            assertThat(client.receive().getInt()).isZero();
+            client.send(produceToPartitions(1, 410));
+            client.send(produceToPartitions(2, 410));
+            for (int id = 1; id <= 2; id++) {
+                await().until(() -> !held.exchanges.isEmpty());
+                assertThat(client.receiveWithin(100)).isNull();
+                assertThat(held.exchanges).hasSize(1);
+                held.exchanges.remove().respond(new ProduceResponseData());
+                assertThat(client.receive().getInt()).isEqualTo(id);
+            }
+        }
+    }
+
+    @Test
     void pendingRequestsOfAClosedConnectionReleaseTheirMemory() throws IOException {
         try (var client = new Client(server.port())) {
             client.send(produce(1));
@@ -492,6 +520,17 @@ class WireServerTest {
         request.put(empty.limit(empty.limit() - Integer.BYTES));
         request.putInt(1).putShort((short) 1).put((byte) 't').putInt(1).putInt(0);
         return request.putInt(recordBytes).put(new byte[recordBytes]).flip();
+    }
+
+    private static ByteBuffer produceToPartitions(int correlationId, int partitions) {
+        ByteBuffer empty = produce(correlationId);
+        ByteBuffer request = ByteBuffer.allocate(8 * partitions + 100);
+        request.put(empty.limit(empty.limit() - Integer.BYTES));
+        request.putInt(1).putShort((short) 1).put((byte) 't').putInt(partitions);
+        for (int partition = 0; partition < partitions; partition++) {
+            request.putInt(partition).putInt(0);
+        }
+        return request.flip();
     }
 
     /** A client that writes exactly the given bytes. */
