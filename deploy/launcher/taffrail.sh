@@ -53,7 +53,7 @@ names_collector() { # the other options of this JVM
 # See docs/decisions/0052-a-small-heap-has-the-serial-collector.md.
 collector_options() (
   heap=${TAFFRAIL_HEAP:-256m}
-  for option in ${TAFFRAIL_JAVA_OPTS:-}; do
+  for option in ${TAFFRAIL_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}; do
     case $option in -Xmx*) heap=${option#-Xmx} ;; -XX:MaxHeapSize=*) heap=${option#*=} ;; esac
   done
   case $heap in *[gGtT]) large=1 ;; *[mM]) large=1024 ;; *[kK]) large=1048576 ;; *) large=1073741824 ;; esac
