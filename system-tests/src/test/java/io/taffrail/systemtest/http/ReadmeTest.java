@@ -21,14 +21,7 @@ class ReadmeTest {
      * Commands that other tests run, because they do not exit or need a program that Debian lacks.
      */
     private static final List<String> RUN_ELSEWHERE =
-            List.of(
-                    "./taffrail up",
-                    "./taffrail build",
-                    "./test",
-                    "wscat",
-                    "kafka-topics.sh",
-                    "docker",
-                    "helm");
+            List.of("./taffrail up", "./taffrail build", "./test", "wscat", "docker", "helm");
 
     @Test
     void everyCommandPrintsTheDocumentedOutput() throws IOException {
