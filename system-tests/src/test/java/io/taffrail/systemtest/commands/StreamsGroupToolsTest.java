@@ -126,7 +126,8 @@ class StreamsGroupToolsTest {
     }
 
     private void process(int total) {
-        run("produce clicks-in a");
+        // Kafka's tool resets a topic only if the group has an offset in each partition.
+        run("produce clicks-in -p " + total % 2 + " a");
         SOON.until(() -> processed.get() >= total);
     }
 
