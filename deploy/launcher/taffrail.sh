@@ -133,7 +133,9 @@ run_command() { # main class, arguments …
 make_start_cache() ( # file, a prefix for the command such as `nice` …
   file=$1
   shift
-  "$@" "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xms48m $node_options -Xrs "-XX:AOTCacheOutput=$file" '-Xlog:aot*=error' -cp "$(class_path node)" io.taffrail.standalone.WarmUp
+  set -- "$@" "$JAVA_HOME/bin/java"
+  names_collector '' || set -- "$@" -XX:+UseSerialGC
+  "$@" -Xms48m $node_options -Xrs "-XX:AOTCacheOutput=$file" '-Xlog:aot*=error' -cp "$(class_path node)" io.taffrail.standalone.WarmUp
 )
 
 # Whether the command line is that of a node. `taffrail broker` starts one; `taffrail broker list` is a command.

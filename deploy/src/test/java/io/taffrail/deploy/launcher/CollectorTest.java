@@ -89,11 +89,12 @@ class CollectorTest {
 
     @ParameterizedTest
     @CsvSource({
-        "up, _JAVA_OPTIONS",
-        "topic list, JAVA_TOOL_OPTIONS",
-        "sql, JDK_JAVA_OPTIONS",
-        "backup, JAVA_TOOL_OPTIONS",
-        "mirror, JAVA_TOOL_OPTIONS"
+        "launch up, _JAVA_OPTIONS",
+        "launch topic list, JAVA_TOOL_OPTIONS",
+        "launch sql, JDK_JAVA_OPTIONS",
+        "launch backup, JAVA_TOOL_OPTIONS",
+        "launch mirror, JAVA_TOOL_OPTIONS",
+        "make_start_cache file, JAVA_TOOL_OPTIONS"
     })
     void anInheritedCollectorStaysTheOnlyOne(
             String command, String variable, @TempDir Path directory) throws Exception {
@@ -113,7 +114,7 @@ class CollectorTest {
                         Duration.ofSeconds(20),
                         "sh",
                         "-c",
-                        ". deploy/launcher/taffrail.sh; launch " + command);
+                        ". deploy/launcher/taffrail.sh; " + command);
 
         assertThat(started.output()).contains("a.jar").doesNotContain("UseSerialGC");
     }
