@@ -173,8 +173,11 @@ groups:
           summary: "{{ $labels.instance }}: records were deleted before their queue had finished them"
           description: "The Queues page shows which queue is affected. Add workers, or increase the topic's retention."
 
+      # jvm_memory_usage_after_gc also changes at young collections, so it includes the old generation's garbage.
       - alert: TaffrailHeapAlmostFull
-        expr: max by (cluster, namespace, release, instance) (jvm_memory_usage_after_gc{area="heap"} and on (job, instance) taffrail_build_info) > 0.9
+        expr: |
+          max by (cluster, namespace, release, instance) (
+            (jvm_gc_live_data_size_bytes / (jvm_gc_max_data_size_bytes > 0)) and on (job, instance) taffrail_build_info) > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:

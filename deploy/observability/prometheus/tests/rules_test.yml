@@ -332,14 +332,27 @@ tests:
         values: "0+2x180"
       - series: 'taffrail_request_seconds_bucket{api="Fetch", service="broker", instance="broker-2:8080", le="+Inf"}'
         values: "0+2x180"
-      - series: 'jvm_memory_usage_after_gc{area="heap", pool="long-lived", instance="broker-1:8080"}'
+      - series: 'jvm_gc_live_data_size_bytes{instance="broker-1:8080"}'
+        values: "95x180"
+      - series: 'jvm_gc_max_data_size_bytes{instance="broker-1:8080"}'
+        values: "100x180"
+      # Its old generation is full of garbage.
+      - series: 'jvm_memory_usage_after_gc{area="heap", pool="long-lived", instance="broker-2:8080"}'
         values: "0.95x180"
+      - series: 'jvm_gc_live_data_size_bytes{instance="broker-2:8080"}'
+        values: "37x180"
+      - series: 'jvm_gc_max_data_size_bytes{instance="broker-2:8080"}'
+        values: "100x180"
+      - series: 'taffrail_build_info{instance="broker-2:8080"}'
+        values: "1x180"
       - series: 'taffrail_build_info{instance="broker-1:8080"}'
         values: "1x180"
       - series: 'taffrail_controller_is_leader{instance="controller-1:8080"}'
         values: "1x180"
-      - series: 'jvm_memory_usage_after_gc{area="heap", pool="long-lived", instance="shop:8080"}'
-        values: "0.95x180"
+      - series: 'jvm_gc_live_data_size_bytes{instance="shop:8080"}'
+        values: "95x180"
+      - series: 'jvm_gc_max_data_size_bytes{instance="shop:8080"}'
+        values: "100x180"
       - series: 'taffrail_websocket_dropped_total{instance="gateway-1:8080"}'
         values: "0+2000x180"
       - series: 'taffrail_http_memory_refused_total{instance="gateway-1:8080"}'
