@@ -68,6 +68,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
     private final FrameReader frames;
     private final ReadingPause pause;
     private final WideRequests wide;
+    private final Redirections redirections = new Redirections();
 
     private final Deque<Exchange> inFlight = new ArrayDeque<>();
     private int inFlightBytes;
@@ -345,14 +346,21 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
                 sentAfterNs = hasResponded ? sentAfterNs : clock.nanoTime();
                 hasResponded = true;
             }
-            observer.onResponded(exchange.api(), clock.nanoTime() - exchange.receivedNs());
+            long nowNs = clock.nanoTime();
+            observer.onResponded(exchange.api(), nowNs - exchange.receivedNs());
+            redirections.onResponse(response, nowNs);
             inFlightBytes -= exchange.frameBytes();
             release(exchange);
-            if (exchange.isLast()) {
+            if (exchange.isLast() || isAtWrongNode()) {
                 closeAfterResponses();
                 return;
             }
         }
+    }
+
+    /** Nodes check whom they have reached. A request in flight may still succeed. */
+    private boolean isAtWrongNode() {
+        return redirections.isStuck() && !name.isOurSoftware() && inFlight.isEmpty();
     }
 
     private void closeAfterResponses() {

@@ -33,6 +33,7 @@ import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,7 @@ class WireServerTest {
 
     private final Echo.Held held = new Echo.Held();
     private final NodeMemory memory = new NodeMemory(64 << 20, 32 << 20);
+    private volatile Long stoppedAtNs;
     private WireServer server;
 
     @BeforeEach
@@ -60,7 +62,19 @@ class WireServerTest {
         var config =
                 new ServerConfig(
                         "127.0.0.1", 0, 1, 4 << 20, 1 << 20, 1 << 20, 32, memory, 5, 60_000);
-        server = WireServer.start(config, router, Clock.system(), RequestObserver.NONE);
+        Clock clock =
+                new Clock() {
+                    @Override
+                    public long nowMs() {
+                        return Clock.system().nowMs();
+                    }
+
+                    @Override
+                    public long nanoTime() {
+                        return stoppedAtNs == null ? Clock.system().nanoTime() : stoppedAtNs;
+                    }
+                };
+        server = WireServer.start(config, router, clock, RequestObserver.NONE);
     }
 
     @AfterEach
@@ -112,6 +126,28 @@ class WireServerTest {
             assertThatThrownBy(stuck::receive).isInstanceOf(EOFException.class);
             held.respondAll();
             assertThat(other.receive().getInt()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aClientAtTheWrongNodeIsDisconnectedAfterAResponse() throws IOException {
+        var topic = new ProduceResponseData.TopicProduceResponse().setName("t");
+        topic.partitionResponses()
+                .add(
+                        new ProduceResponseData.PartitionProduceResponse()
+                                .setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code()));
+        var redirection = new ProduceResponseData();
+        redirection.responses().add(topic);
+        long startNs = Clock.system().nanoTime();
+        try (var client = new Client(server.port())) {
+            for (int id = 0; id <= 5; id++) {
+                stoppedAtNs = startNs + id * 3_000_000_000L;
+                client.send(produce(id));
+                await().until(() -> !held.exchanges.isEmpty());
+                held.exchanges.remove().respond(redirection);
+                assertThat(client.receive().getInt()).isEqualTo(id);
+            }
+            assertThatThrownBy(client::receive).isInstanceOf(EOFException.class);
         }
     }
 
