@@ -19,6 +19,7 @@ RESPONSE_S = 300
 # A broker remembers for 5 s which pages were cached.
 FORGOTTEN_S = 6
 BATCH_BYTES_MAX = 100 << 20
+COMPACTED_MB_MAX = 32
 
 # Takes the HTTP port, the Kafka port and the number of partitions, and returns the outcome.
 Reader = Callable[[int, int, int], str]
@@ -33,7 +34,7 @@ def fill(http_port: int, kafka_port: int, partitions: int, megabytes: int) -> No
     clusters = f'http://127.0.0.1:{http_port}/v3/clusters'
     with urllib.request.urlopen(clusters) as response:
         cluster = json.load(response)['data'][0]['cluster_id']
-    settings = {'max.message.bytes': str(BATCH_BYTES_MAX), 'cleanup.policy': 'compact'}
+    settings = {'max.message.bytes': str(BATCH_BYTES_MAX), 'cleanup.policy': 'compact' if megabytes <= COMPACTED_MB_MAX else 'delete'}
     topic = {'topic_name': TOPIC, 'partitions_count': partitions, 'configs': [{'name': name, 'value': value} for name, value in settings.items()]}
     urllib.request.urlopen(urllib.request.Request(f'{clusters}/{cluster}/topics', json.dumps(topic).encode(), {'Content-Type': 'application/json'})).close()
     with tempfile.NamedTemporaryFile() as value:

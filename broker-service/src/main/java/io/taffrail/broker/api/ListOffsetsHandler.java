@@ -4,15 +4,18 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.TimestampOffset;
 import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.broker.tier.Upload;
+import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.protocol.errors.ErrorTable;
+import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -189,10 +192,7 @@ final class ListOffsetsHandler implements ApiHandler {
                 return Errors.OFFSET_NOT_AVAILABLE;
             }
             if (EstimatedLookup.asksForTime(request)) {
-                partitionResponse.setOffset(
-                        view.records() instanceof TieredLog tiered
-                                ? tiered.estimateTimestamp(timestamp)
-                                : UNKNOWN);
+                partitionResponse.setOffset(estimateTimestamp(view, timestamp));
             } else if (timestamp == LATEST) {
                 offset(partitionResponse, log, latest);
             } else if (timestamp == EARLIEST) {
@@ -229,6 +229,22 @@ final class ListOffsetsHandler implements ApiHandler {
             partition.onUnreadable(e);
             return Errors.KAFKA_STORAGE_ERROR;
         }
+    }
+
+    /** The largest timestamp of the offset's block if it is uploaded, or else of its batch. */
+    private static long estimateTimestamp(PartitionView view, long offset) throws IOException {
+        long ofBlock =
+                view.records() instanceof TieredLog tiered
+                        ? tiered.estimateTimestamp(offset)
+                        : UNKNOWN;
+        if (ofBlock == UNKNOWN
+                && view.log().read(offset, 1, view.highWatermark(), true) instanceof LogSlice slice
+                && slice.file() instanceof ReadableFile file) {
+            var header = new BatchHeader();
+            header.wrap(file.bytes(slice.position(), BatchHeader.SIZE_BYTES), 0);
+            return header.maxTimestamp();
+        }
+        return ofBlock;
     }
 
     private static void offset(

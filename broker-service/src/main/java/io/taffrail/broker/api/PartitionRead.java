@@ -27,8 +27,10 @@ import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.kernel.disk.SharedChannel;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.runtime.DownloadTurns;
+import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.wire.ErrorDetail;
@@ -270,6 +272,10 @@ final class PartitionRead {
                                             find(
                                                     log, view, reader, from, loadBytes, maxOffset,
                                                     true));
+            if (tooLarge(found.result, maxBytes, reader) instanceof Rejection why) {
+                ErrorDetail.addTo(data, why.message());
+                return data.setErrorCode(ErrorTable.code(why.reason()));
+            }
             if (found.aborted != null) {
                 data.setAbortedTransactions(aborted(found.aborted));
             }
@@ -301,6 +307,13 @@ final class PartitionRead {
             LOG.error("cannot read {} from {}", partition.id(), requested.fetchOffset(), e);
             return data.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
         }
+    }
+
+    /** A slice that exceeds the requested bytes is a single batch. */
+    private static @Nullable Rejection tooLarge(ReadResult result, int maxBytes, Reader reader) {
+        return result instanceof LogSlice slice && slice.sizeInBytes() > maxBytes
+                ? reader.batchLimit().rejection(slice.firstBatchBaseOffset(), slice.sizeInBytes())
+                : null;
     }
 
     private DiskActivity activity(String topic, PartitionView view, Reader reader, long from) {

@@ -2,6 +2,7 @@ package io.taffrail.broker.api;
 
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.ReplicaRead;
+import io.taffrail.protocol.wire.BatchLimit;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 
@@ -16,6 +17,7 @@ import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
  * @param rack the consumer's rack, or empty
  * @param needsClosingMarker see {@link ClosingMarker}. A node does not, because a repair stores
  *     what it reads
+ * @param batchLimit applies to a first batch that exceeds the requested bytes
  */
 record Reader(
         int replicaId,
@@ -23,7 +25,8 @@ record Reader(
         boolean isReadCommitted,
         boolean mayReadFollowers,
         String rack,
-        boolean needsClosingMarker) {
+        boolean needsClosingMarker,
+        BatchLimit batchLimit) {
 
     private static final byte READ_COMMITTED = 1;
     private static final int REPLICA_STATE_FROM = 15;
@@ -42,7 +45,8 @@ record Reader(
                 request.isolationLevel() == READ_COMMITTED,
                 mayReadFollowers,
                 mayReadFollowers ? request.rackId() : "",
-                replicaId < 0 && !isFromNode && version >= CLOSING_MARKER_FROM);
+                replicaId < 0 && !isFromNode && version >= CLOSING_MARKER_FROM,
+                BatchLimit.of(request));
     }
 
     boolean isReplica() {

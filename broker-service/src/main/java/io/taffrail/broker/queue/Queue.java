@@ -35,6 +35,8 @@ import java.util.LinkedHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A loaded share-partition at its leader: the state machine, its writes, timers and waiting
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Queue {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Queue.class);
     private static final long TIMER_MS_MAX = 1_000;
 
     /** How long even a fetch that wants no wait stays for a download. */
@@ -84,6 +87,8 @@ final class Queue {
 
     /** Why the last scan could not get its records from object storage. */
     private @Nullable Rejection remoteFailure;
+
+    private @Nullable Rejection lastWarning;
 
     private int purgeThreshold;
     private boolean isWatching;
@@ -370,7 +375,11 @@ final class Queue {
                     return true;
                 }
                 delivery = new QueueDelivery(state.begin(options, members), new ArrayList<>());
-                scan.collect(delivery, options.bytesMax(), options.equals(fetch.options));
+                scan.collect(
+                        delivery,
+                        options.bytesMax(),
+                        options.equals(fetch.options),
+                        fetch.batchLimit);
             }
         } catch (ColdReadException e) {
             if (delivery == null || delivery.regions().isEmpty()) {
@@ -399,6 +408,12 @@ final class Queue {
             }
         }
         if (delivery == null || delivery.regions().isEmpty()) {
+            if (scan.tooLarge() instanceof Rejection why) {
+                warnOnce(why);
+                endTurn();
+                fetch.fail(key, why);
+                return true;
+            }
             if (scan.isInterrupted()) {
                 isScanning = true;
                 timer.at(ports.stopwatchMs(), ports.stopwatchMs());
@@ -417,6 +432,14 @@ final class Queue {
         }
         deliver(fetch, options, delivery);
         return true;
+    }
+
+    /** A worker on a WebSocket only waits. */
+    private void warnOnce(Rejection why) {
+        if (!why.equals(lastWarning)) {
+            lastWarning = why;
+            LOG.warn("queue {} waits in {}: {}", key.group(), partition.id(), why.message());
+        }
     }
 
     private void requestDownload(long offset) {

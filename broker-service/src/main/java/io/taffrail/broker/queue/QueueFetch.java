@@ -3,6 +3,7 @@ package io.taffrail.broker.queue;
 import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.QueueKey;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -30,6 +31,8 @@ public final class QueueFetch {
     /** Whether it comes from a group member, and so counts when locks are divided. */
     public final boolean isFromMember;
 
+    final BatchLimit batchLimit;
+
     private final Queues queues;
     private final CompletableFuture<List<Result>> done = new CompletableFuture<>();
     private final List<Result> results = new ArrayList<>();
@@ -48,6 +51,12 @@ public final class QueueFetch {
      * @param options with 0 records, the fetch only waits until records are available
      */
     public QueueFetch(Queues queues, AcquireOptions options, boolean isFromMember) {
+        this(queues, options, isFromMember, BatchLimit.NONE);
+    }
+
+    public QueueFetch(
+            Queues queues, AcquireOptions options, boolean isFromMember, BatchLimit batchLimit) {
+        this.batchLimit = batchLimit;
         this.queues = queues;
         this.options = options;
         this.isFromMember = isFromMember;

@@ -7,9 +7,12 @@ import io.taffrail.broker.storage.read.AbortedBatches;
 import io.taffrail.broker.storage.read.ReadableLog;
 import io.taffrail.broker.storage.scheduler.ColdReadException;
 import io.taffrail.broker.tier.NotCachedException;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.KeyHash;
+import io.taffrail.protocol.wire.BatchLimit;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass over the log, which feeds records to the state machine and collects a delivery. It
@@ -37,6 +40,7 @@ final class QueueScan {
     private int affordable;
     private long workBytes;
     private long acquiredBytes;
+    private @Nullable Rejection tooLarge;
 
     /**
      * @param affordable how many more records fit into memory
@@ -104,6 +108,11 @@ final class QueueScan {
         return acquiredBytes;
     }
 
+    /** Why the worker cannot receive the next batch, or null. Its records stay available. */
+    @Nullable Rejection tooLarge() {
+        return tooLarge;
+    }
+
     /** The offset that a failed pass could not read. */
     long failedOffset() {
         return cursor.requestedOffset();
@@ -118,7 +127,8 @@ final class QueueScan {
     }
 
     /** Fills the delivery. Even after an exception, it lists all records that were locked. */
-    void collect(QueueDelivery delivery, int bytesMax, boolean needsOneBatch) throws IOException {
+    void collect(QueueDelivery delivery, int bytesMax, boolean needsOneBatch, BatchLimit limit)
+            throws IOException {
         long next = 0;
         long bytes = 0;
         while (delivery.acquired().wantsMore() && (bytes == 0 || !isInterrupted())) {
@@ -134,6 +144,10 @@ final class QueueScan {
             }
             if (!cursor.moveTo(offset)
                     || (bytes + batch.sizeInBytes() > bytesMax && !(needsOneBatch && bytes == 0))) {
+                return;
+            }
+            tooLarge = limit.rejection(batch.baseOffset(), batch.sizeInBytes());
+            if (tooLarge != null) {
                 return;
             }
             if (!settings.isOrdered() && state.frontier() <= batch.lastOffset()) {

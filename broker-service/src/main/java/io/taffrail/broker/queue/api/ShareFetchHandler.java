@@ -13,6 +13,7 @@ import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.GatewayFetch;
 import io.taffrail.protocol.wire.JoinedRecords;
 import io.taffrail.protocol.wire.QueueCommand;
@@ -187,7 +188,7 @@ final class ShareFetchHandler implements ApiHandler {
         var fetched =
                 run(
                         exchange,
-                        new QueueFetch(queues, options, false),
+                        new QueueFetch(queues, options, false, BatchLimit.of(request)),
                         new ArrayList<>(requestedKeys),
                         request.maxWaitMs());
         var _ =

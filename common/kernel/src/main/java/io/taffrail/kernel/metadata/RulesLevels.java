@@ -171,6 +171,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, a write with an idempotency key can commit offsets as a group member. */
     public static final short KEYED_MEMBERS = 11;
 
+    /** From this level on, a gateway's fetch names the largest batch that it can hold. */
+    public static final short BATCH_LIMITS = 11;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

@@ -6,7 +6,7 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 /**
  * The tagged field of a ListOffsets request that must download no records. A lookup by time in
  * object storage then returns the start of the block that has the record. The lookup of an offset
- * returns the largest timestamp of its block.
+ * returns the largest timestamp of its block, or of its batch if it is not uploaded.
  */
 public final class EstimatedLookup {
     private static final int TAG = 10_000;

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.clusterclient;
 
-import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Loop;
@@ -157,9 +156,7 @@ public final class LogFollower {
     }
 
     private void retry(Rejection why, int attempt, Runnable again) {
-        boolean isUnreadable =
-                why.reason() == ErrorCode.CORRUPT_MESSAGE
-                        || why.reason() == ErrorCode.UNSUPPORTED_COMPRESSION_TYPE;
+        boolean isUnreadable = Read.isUnreadable(why);
         LOG.atLevel(isUnreadable ? Level.ERROR : Level.DEBUG)
                 .log("cannot read {} at offset {}: {}", partition, position, why.message());
         loop.schedule(

@@ -81,8 +81,8 @@ public interface PartitionReader {
     }
 
     /**
-     * The largest timestamp in the block of an uploaded offset, or -1, without a download of
-     * records. It fails with UNSUPPORTED_VERSION if the brokers cannot tell.
+     * The largest timestamp in the block of an uploaded offset, or else in its batch, or -1. It
+     * transfers no records, and fails with UNSUPPORTED_VERSION if the brokers cannot tell.
      */
     default CompletableFuture<CallResult<Long>> estimatedTime(
             TopicPartition partition, long offset) {

@@ -126,6 +126,18 @@ public sealed interface Read {
         return failure(why) instanceof NotAvailable;
     }
 
+    /** Whether a batch cannot be read until an operator acts. */
+    static boolean isUnreadable(Rejection why) {
+        return why.reason() == ErrorCode.CORRUPT_MESSAGE
+                || why.reason() == ErrorCode.UNSUPPORTED_COMPRESSION_TYPE
+                || isTooLarge(why);
+    }
+
+    /** Whether a batch does not fit into this gateway's heap. */
+    static boolean isTooLarge(Rejection why) {
+        return why.reason() == ErrorCode.MESSAGE_TOO_LARGE;
+    }
+
     /** Whether the broker is still downloading the records, or its storage is failing. */
     static boolean isOfStorage(Rejection why) {
         return why.reason() == ErrorCode.KAFKA_STORAGE_ERROR;

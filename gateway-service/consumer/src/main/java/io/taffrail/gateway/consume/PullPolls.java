@@ -1,5 +1,6 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
 import io.taffrail.gateway.consume.PullRejectedException.Reason;
@@ -255,8 +256,7 @@ final class PullPolls {
         Rejection failure = accumulator.failure();
         boolean isPermanent =
                 failure != null
-                        && (failure.reason() == ErrorCode.CORRUPT_MESSAGE
-                                || failure.reason() == ErrorCode.UNSUPPORTED_COMPRESSION_TYPE
+                        && (Read.isUnreadable(failure)
                                 || failure.reason() == ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         boolean isGone =
                 failure != null

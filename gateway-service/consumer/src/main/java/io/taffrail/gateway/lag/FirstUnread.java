@@ -200,23 +200,42 @@ public final class FirstUnread {
         long offset = search.known.offset;
         return new ReadCursor(reader, search.range.partition, offset)
                 .read(DOWNLOAD_BYTES, DOWNLOAD_MS)
-                .thenApplyAsync(read ->
+                .thenComposeAsync(read ->
                         switch (read) {
                             case Read.Records records -> {
                                 downloaded.add(search.key, records);
-                                yield first(records);
+                                yield CompletableFuture.completedFuture(first(records));
                             }
+                            case Read.Failed failed when Read.isTooLarge(failed.why()) ->
+                                    timeOfBatch(search.range, search.known);
                             // Each round would download a corrupt object again.
-                            case Read.Failed _ -> new Found(offset, true, null);
-                            default -> search.known;
+                            case Read.Failed _ ->
+                                    CompletableFuture.completedFuture(
+                                            new Found(offset, true, null));
+                            default -> CompletableFuture.completedFuture(search.known);
                         });
+    }
+
+    /** Without an age, nothing would warn before retention deletes the records. */
+    private CompletableFuture<Found> timeOfBatch(Range range, Found known) {
+        return reader.estimatedTime(range.partition, known.offset)
+                .thenApply(time ->
+                        time.fold(
+                                ms -> new Found(known.offset, true, ms < 0 ? null : ms),
+                                _ -> known));
     }
 
     private CompletableFuture<Found> read(Range range, Found known, int fetch) {
         return new ReadCursor(reader, range.partition, known.offset)
                 .read(fetch == 1 ? 1 : GAP_FETCH_BYTES, 0)
-                .handleAsync(
-                        (read, _) -> read instanceof Read.Records records ? first(records) : known)
+                .handleAsync((read, _) ->
+                        read instanceof Read.Failed failed && Read.isTooLarge(failed.why())
+                                ? timeOfBatch(range, known)
+                                : CompletableFuture.completedFuture(
+                                        read instanceof Read.Records records
+                                                ? first(records)
+                                                : known))
+                .thenCompose(found -> found)
                 .thenCompose(found ->
                         found.completes(range) || found.equals(known) || fetch == FETCHES_MAX
                                 ? CompletableFuture.completedFuture(found)

@@ -166,7 +166,7 @@ public final class Search implements AutoCloseable {
                     yield null;
                 }
                 case Read.Failed(Rejection why) ->
-                        why.reason() == ErrorCode.CORRUPT_MESSAGE && postpone(cursor) ? null : why;
+                        Read.isUnreadable(why) && postpone(cursor) ? null : why;
             };
         }
     }

@@ -338,12 +338,15 @@ public final class QueueWorker {
         }
     }
 
-    /** Whether {@link #receive} delivered nothing, but a later call may. */
+    /**
+     * Whether {@link #receive} delivered nothing, but a later call may. A batch that is too large
+     * stops only its own partition.
+     */
     public static boolean shouldRetry(CallResult<List<String>> result) {
         return result.fold(
                 List::isEmpty,
                 why ->
-                        Read.isRetriable(why)
+                        (Read.isRetriable(why) || Read.isTooLarge(why))
                                 && why.reason() != ErrorCode.THROTTLING_QUOTA_EXCEEDED);
     }
 

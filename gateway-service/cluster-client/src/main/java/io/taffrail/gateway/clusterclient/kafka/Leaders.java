@@ -74,6 +74,10 @@ final class Leaders {
                         Duty.leads(partition.leader(), topic.id(), key.partition())));
     }
 
+    MetadataImage image() {
+        return image.get();
+    }
+
     /** The partition's records in object storage. */
     TierImage tier(Leader leader, TopicPartition key) {
         return image.get().tier(leader.topicId(), key.partition());

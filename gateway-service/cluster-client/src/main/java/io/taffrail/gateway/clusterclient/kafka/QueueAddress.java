@@ -9,6 +9,7 @@ import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.Lane;
 import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.GatewayFetch;
 import io.taffrail.protocol.wire.QueueCommand;
 import java.util.ArrayList;
@@ -66,6 +67,7 @@ record QueueAddress(String group, UUID topicId, int leaderId, NodeAddress leader
 
     CompletableFuture<CallResult<ShareFetchResponseData>> send(
             NodeRequests requests, Lane lane, ShareFetchRequestData request) {
+        BatchLimit.OF_PROCESS.addTo(request, requests.image());
         long timeoutMs = (long) request.maxWaitMs() + WireQueueLeaders.TIMEOUT_MS;
         List<Duty> led =
                 request.topics().stream()

@@ -16,6 +16,7 @@ import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.records.CommittedBatches;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
+import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.ErrorDetail;
 import io.taffrail.protocol.wire.FetchModes;
 import java.nio.ByteBuffer;
@@ -32,8 +33,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Sends Fetch requests to partition leaders. A broker responds in order, so small reads, large
- * reads, reads from its disk, topics with large batches and the long polls of each isolation level
- * have separate connections.
+ * reads, reads from its disk, each topic with large batches and the long polls of each isolation
+ * level have separate connections.
  */
 final class WireFetches {
 
@@ -44,6 +45,7 @@ final class WireFetches {
     private final Clock clock;
 
     private final DownloadPauses pauses;
+    private final TopicLanes topicLanes = new TopicLanes();
     private final Map<Broker, Port> ports = new ConcurrentHashMap<>();
 
     WireFetches(NodeClient client, Leaders leaders, Clock clock) {
@@ -155,18 +157,24 @@ final class WireFetches {
                                         : FetchModes.MIN_BYTES_CACHED_ONLY)
                         .setMaxBytes(poll.maxBytes())
                         .setTopics(List.of(topic));
-        Lane lane =
-                leaders.hasLargeBatches(poll.partition().topic())
-                        ? purpose.separateLane()
-                        : purpose.laneOf(poll.partition().hashCode());
+        String name = poll.partition().topic();
+        var sent =
+                leaders.hasLargeBatches(name)
+                        ? topicLanes.send(
+                                name, index -> send(poll, purpose.separateLane(index), request))
+                        : send(poll, purpose.laneOf(poll.partition().hashCode()), request);
+        return sent.thenApply(
+                result -> result.flatMap(response -> only(response, poll.partition(), isolation)));
+    }
+
+    private CompletableFuture<CallResult<FetchResponseData>> send(
+            Poll poll, Lane lane, FetchRequestData request) {
         return send(
-                        poll.leader().duty(),
-                        poll.leader().address(),
-                        lane,
-                        request,
-                        "the leader of " + poll.partition())
-                .thenApply(sent ->
-                        sent.flatMap(response -> only(response, poll.partition(), isolation)));
+                poll.leader().duty(),
+                poll.leader().address(),
+                lane,
+                request,
+                "the leader of " + poll.partition());
     }
 
     private static CallResult<Fetched> only(
@@ -182,6 +190,7 @@ final class WireFetches {
 
     private CompletableFuture<CallResult<FetchResponseData>> send(
             Duty duty, NodeAddress broker, Lane lane, FetchRequestData request, String name) {
+        BatchLimit.OF_PROCESS.addTo(request, leaders.image());
         return client.during(duty)
                 .send(
                         broker,

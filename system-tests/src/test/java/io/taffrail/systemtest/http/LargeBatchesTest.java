@@ -1,0 +1,164 @@
+package io.taffrail.systemtest.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.taffrail.systemtest.NodeProcess;
+import io.taffrail.systemtest.Program;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A batch that a broker stores, but that does not fit into a gateway's default heap. */
+@Tag("system")
+class LargeBatchesTest {
+
+    private static final int LARGE_BYTES = 60_000_000;
+    private static final int BATCH_BYTES_MAX = 64 << 20;
+    private static final String TOPIC = "videos";
+    private static final String RECEIVE = "queues/workers/receive?limit=1&lock=10m";
+    private static final String REMEDY = "increase its TAFFRAIL_HEAP";
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @Test
+    void itsReadersAreRejectedUntilTheHeapIsLarger(@TempDir Path directory) throws Exception {
+        try (http;
+                var node = new NodeProcess(directory)) {
+            node.start();
+            write(node, "before".getBytes(UTF_8), new byte[LARGE_BYTES], "after".getBytes(UTF_8));
+            assertThat(receive(node, "")).contains("before");
+
+            assertRejected(node, "GET", "partitions/0/records/1");
+            assertRejected(node, "GET", "records?from=videos:0=1");
+            assertRejected(node, "POST", RECEIVE);
+            assertThat(send(node, "GET", "sse?from=earliest").join().body())
+                    .contains("before", REMEDY)
+                    .doesNotContain("after");
+            assertRestConsumerIsRejected(node);
+            assertThat(send(node, "GET", "partitions/0/records/2").join().body()).contains("after");
+            assertThat(node.output()).containsOnlyOnce("queue workers waits in videos-0");
+            assertThat(consumedBytes(node, 1)).isEqualTo(LARGE_BYTES);
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(
+                            () -> assertThat(lags(node)).containsPattern("\"lag_seconds\":\\d"));
+
+            node.stop();
+            node.environment().put("TAFFRAIL_HEAP", "768m");
+            node.start();
+            String jobs =
+                    receive(node, "&value_format=base64") + receive(node, "&value_format=base64");
+            assertThat(jobs.replace("AAAA", ""))
+                    .as("the rejected receives were no deliveries")
+                    .containsPattern("\"offset\":1,.{0,400}?\"delivery_count\":1,");
+        }
+    }
+
+    private String receive(NodeProcess node, String parameters) {
+        return send(node, "POST", RECEIVE + "&wait=20s" + parameters).join().body();
+    }
+
+    private static String lags(NodeProcess node) {
+        return Program.shell(
+                        "curl -s %s/v3/clusters/local/consumer-groups/billing/lags"
+                                .formatted(node.httpUrl()))
+                .output();
+    }
+
+    private void assertRejected(NodeProcess node, String method, String path) {
+        var together = Stream.generate(() -> send(node, method, path)).limit(4).toList();
+        assertThat(together)
+                .extracting(CompletableFuture::join)
+                .allSatisfy(response -> {
+                    assertThat(response.statusCode()).as(path).isEqualTo(413);
+                    assertThat(response.body()).contains("the batch at offset 1", REMEDY);
+                });
+    }
+
+    private static void assertRestConsumerIsRejected(NodeProcess node) {
+        Program polls =
+                Program.shell(
+                        """
+                        post() { curl -s -H 'Content-Type: application/vnd.kafka.v2+json' -d "$2" "$1"; }
+                        group=%s/consumers/players
+                        post $group '{"name":"a","format":"binary","auto.offset.reset":"earliest"}'
+                        post $group/instances/a/assignments '{"partitions":[{"topic":"videos","partition":0}]}'
+                        for poll in 1 2; do curl -s "$group/instances/a/records?timeout=10000"; done
+                        """
+                                .formatted(node.httpUrl()));
+        assertThat(polls.output()).contains("\"offset\":0", REMEDY).doesNotContain("\"offset\":2");
+    }
+
+    private CompletableFuture<HttpResponse<String>> send(
+            NodeProcess node, String method, String path) {
+        return http.sendAsync(
+                HttpRequest.newBuilder(URI.create(node.httpUrl() + "/topics/" + TOPIC + "/" + path))
+                        .method(method, BodyPublishers.noBody())
+                        .build(),
+                BodyHandlers.ofString());
+    }
+
+    private static void write(NodeProcess node, byte[]... values) throws Exception {
+        Map<String, Object> settings =
+                Map.of(
+                        "bootstrap.servers", node.bootstrapServers(),
+                        "max.request.size", BATCH_BYTES_MAX,
+                        "buffer.memory", BATCH_BYTES_MAX);
+        try (var admin = Admin.create(settings);
+                var producer =
+                        new KafkaProducer<>(
+                                settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            var topic =
+                    new NewTopic(TOPIC, 1, (short) 1)
+                            .configs(Map.of("max.message.bytes", "" + BATCH_BYTES_MAX));
+            admin.createTopics(List.of(topic)).all().get();
+            for (byte[] value : values) {
+                producer.send(new ProducerRecord<>(TOPIC, value)).get();
+            }
+        }
+    }
+
+    /** Leaves the group at that offset. */
+    private static int consumedBytes(NodeProcess node, long offset) {
+        try (var consumer =
+                new KafkaConsumer<>(
+                        Map.<String, Object>of(
+                                "bootstrap.servers",
+                                node.bootstrapServers(),
+                                "group.id",
+                                "billing",
+                                "enable.auto.commit",
+                                false),
+                        new ByteArrayDeserializer(),
+                        new ByteArrayDeserializer())) {
+            var partition = new TopicPartition(TOPIC, 0);
+            consumer.assign(List.of(partition));
+            consumer.commitSync(Map.of(partition, new OffsetAndMetadata(offset)));
+            consumer.seek(partition, offset);
+            return consumer.poll(Duration.ofSeconds(60)).iterator().next().value().length;
+        }
+    }
+}
