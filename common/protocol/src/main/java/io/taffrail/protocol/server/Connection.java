@@ -360,7 +360,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
 
     /** Nodes check whom they have reached. A request in flight may still succeed. */
     private boolean isAtWrongNode() {
-        return redirections.isStuck() && !name.isOurSoftware() && inFlight.isEmpty();
+        return redirections.isStuck() && !name.isNode() && inFlight.isEmpty();
     }
 
     private void closeAfterResponses() {

@@ -35,10 +35,13 @@ final class Redirections {
     /** Far longer than a client takes to follow an election. */
     private static final long STUCK_NS = 15_000_000_000L;
 
-    /** A client that is silent for this long has found the right node. */
-    private static final long GAP_NS_MAX = 5_000_000_000L;
+    /** More than a few elections cause. */
+    private static final int COUNT_MIN = 5;
 
-    private boolean isRedirected;
+    /** A client that is silent for this long has found the right node. KafkaJS waits up to 30 s. */
+    private static final long GAP_NS_MAX = 45_000_000_000L;
+
+    private long count;
     private long firstNs;
     private long lastNs;
 
@@ -50,15 +53,16 @@ final class Redirections {
                 || response instanceof FindCoordinatorResponseData) {
             return;
         }
-        if (!isRedirected || nowNs - lastNs > GAP_NS_MAX) {
+        if (count == 0 || nowNs - lastNs > GAP_NS_MAX) {
+            count = 0;
             firstNs = nowNs;
         }
-        isRedirected = response != null && redirectsAll(response);
+        count = response != null && redirectsAll(response) ? count + 1 : 0;
         lastNs = nowNs;
     }
 
     boolean isStuck() {
-        return isRedirected && lastNs - firstNs >= STUCK_NS;
+        return count >= COUNT_MIN && lastNs - firstNs >= STUCK_NS;
     }
 
     private static boolean redirectsAll(ApiMessage response) {

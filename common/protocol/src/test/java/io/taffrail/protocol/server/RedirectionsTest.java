@@ -31,6 +31,11 @@ class RedirectionsTest {
     }
 
     @Test
+    void aLongBackoffTakesFiveResponses() {
+        assertThat(stuckAfterS(30, produce(NOT_LEADER_OR_FOLLOWER))).isEqualTo(120);
+    }
+
+    @Test
     void aLongRebalanceDoesNotLookLikeThat() {
         assertThat(stuckAfterS(1, produce(NOT_LEADER_OR_FOLLOWER, NONE))).isEqualTo(NEVER);
         assertThat(stuckAfterS(1, produce(NONE), produce(NOT_LEADER_OR_FOLLOWER))).isEqualTo(NEVER);
@@ -39,7 +44,7 @@ class RedirectionsTest {
 
     @Test
     void neitherDoRareElectionsASlowLoadOrAnIdleConsumer() {
-        assertThat(stuckAfterS(6, produce(NOT_LEADER_OR_FOLLOWER))).isEqualTo(NEVER);
+        assertThat(stuckAfterS(46, produce(NOT_LEADER_OR_FOLLOWER))).isEqualTo(NEVER);
         assertThat(stuckAfterS(1, endTxn(COORDINATOR_LOAD_IN_PROGRESS))).isEqualTo(NEVER);
         assertThat(stuckAfterS(1, new FetchResponseData())).isEqualTo(NEVER);
     }
