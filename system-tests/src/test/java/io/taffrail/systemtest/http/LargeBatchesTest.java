@@ -58,6 +58,10 @@ class LargeBatchesTest {
             assertThat(send(node, "GET", "sse?from=earliest").join().body())
                     .contains("before", REMEDY)
                     .doesNotContain("after");
+            assertThat(send(node, "GET", "records?from=earliest").join().body())
+                    .as("a page ends before the batch")
+                    .contains("before", ":0=1\"")
+                    .doesNotContain("after");
             assertRestConsumerIsRejected(node);
             assertThat(send(node, "GET", "partitions/0/records/2").join().body()).contains("after");
             assertThat(node.output()).containsOnlyOnce("queue workers waits in videos-0");

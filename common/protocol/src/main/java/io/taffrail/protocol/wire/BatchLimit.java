@@ -18,9 +18,9 @@ public record BatchLimit(long bytesMax) {
 
     public static final BatchLimit NONE = new BatchLimit(Long.MAX_VALUE);
 
-    /** A batch and its JSON are in the heap while the next batch arrives. */
+    /** A batch and its JSON are in the heap while further batches arrive. */
     public static final BatchLimit OF_PROCESS =
-            new BatchLimit(NodeMemory.OF_PROCESS.heapBytes() / 6);
+            new BatchLimit(NodeMemory.OF_PROCESS.heapBytes() / 8);
 
     private static final int TAG = 10_002;
 

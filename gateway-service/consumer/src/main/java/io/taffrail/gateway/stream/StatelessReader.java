@@ -181,14 +181,15 @@ public final class StatelessReader {
         }
 
         /**
-         * A leader with too few replicas may not know its end for long, and an object store can be
-         * down. A short page is still correct.
+         * A leader with too few replicas may not know its end for long, an object store can be
+         * down, and a batch can be too large. A short page is still correct.
          */
         private boolean mayEndEarly(TopicPartition partition, Rejection why) {
             return hasRecords
                     && !ends.containsKey(partition)
                     && (why.reason() == ErrorCode.OFFSET_NOT_AVAILABLE
                             || Read.isOfStorage(why)
+                            || Read.isTooLarge(why)
                             || (hasWaitedInVain && Read.isRetriable(why)));
         }
 

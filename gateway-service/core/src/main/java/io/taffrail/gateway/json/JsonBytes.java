@@ -184,7 +184,12 @@ public final class JsonBytes {
 
     /** The standard alphabet with padding, without quotes. */
     public JsonBytes base64(byte[] source, int from, int to) {
-        ensure(4 * Math.ceilDiv(to - from, 3));
+        int encodedBytes = 4 * Math.ceilDiv(to - from, 3);
+        // Only a few fields follow a huge value, so it needs no spare quarter.
+        if (encodedBytes > Math.max(bytes.length, 4 * LARGE_BYTES)) {
+            bytes = Arrays.copyOf(bytes, size + encodedBytes + LARGE_BYTES);
+        }
+        ensure(encodedBytes);
         for (int at = from; at < to; at += BASE64_BLOCK_BYTES) {
             var block = ByteBuffer.wrap(source, at, Math.min(BASE64_BLOCK_BYTES, to - at));
             ByteBuffer encoded = Base64.getEncoder().encode(block);

@@ -17,7 +17,7 @@ public final class LargeBatchMemory implements AutoCloseable {
     /** The reservations of readers cover smaller fetches. */
     private static final int LARGE_BYTES = 2 << 20;
 
-    /** A larger batch, up to the gateway's limit, is held alone. Its encodings take more. */
+    /** The largest batch that a gateway with this heap reads. Its encodings take more. */
     private static final MemoryBudget OF_PROCESS =
             new MemoryBudget(NodeMemory.OF_PROCESS.heapBytes() / 8, 0, 0, 0);
 
