@@ -338,5 +338,24 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- ./test runs several reactors on one build. If one compiled the tests again, it would delete the classes that another is running. -->
+      <id>built</id>
+      <activation><property><name>maven.main.skip</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration><skip>true</skip></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
