@@ -171,9 +171,9 @@ public enum LanePurpose {
         return index < lanes.length ? lanes[index] : new Lane(this, index);
     }
 
-    /** The lanes that {@link #laneOf} never returns. */
-    public Lane separateLane(int index) {
-        return lane(lanes.length + index);
+    /** A lane that {@link #laneOf} never returns. */
+    public Lane separateLane() {
+        return lane(lanes.length);
     }
 
     /** The same lane for equal hash codes. */

@@ -33,8 +33,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Sends Fetch requests to partition leaders. A broker responds in order, so small reads, large
- * reads, reads from its disk, each topic with large batches and the long polls of each isolation
- * level have separate connections.
+ * reads, reads from its disk, topics with large batches and the long polls of each isolation level
+ * have separate connections.
  */
 final class WireFetches {
 
@@ -45,7 +45,6 @@ final class WireFetches {
     private final Clock clock;
 
     private final DownloadPauses pauses;
-    private final TopicLanes topicLanes = new TopicLanes();
     private final Map<Broker, Port> ports = new ConcurrentHashMap<>();
 
     WireFetches(NodeClient client, Leaders leaders, Clock clock) {
@@ -157,24 +156,18 @@ final class WireFetches {
                                         : FetchModes.MIN_BYTES_CACHED_ONLY)
                         .setMaxBytes(poll.maxBytes())
                         .setTopics(List.of(topic));
-        String name = poll.partition().topic();
-        var sent =
-                leaders.hasLargeBatches(name)
-                        ? topicLanes.send(
-                                name, index -> send(poll, purpose.separateLane(index), request))
-                        : send(poll, purpose.laneOf(poll.partition().hashCode()), request);
-        return sent.thenApply(
-                result -> result.flatMap(response -> only(response, poll.partition(), isolation)));
-    }
-
-    private CompletableFuture<CallResult<FetchResponseData>> send(
-            Poll poll, Lane lane, FetchRequestData request) {
+        Lane lane =
+                leaders.hasLargeBatches(poll.partition().topic())
+                        ? purpose.separateLane()
+                        : purpose.laneOf(poll.partition().hashCode());
         return send(
-                poll.leader().duty(),
-                poll.leader().address(),
-                lane,
-                request,
-                "the leader of " + poll.partition());
+                        poll.leader().duty(),
+                        poll.leader().address(),
+                        lane,
+                        request,
+                        "the leader of " + poll.partition())
+                .thenApply(sent ->
+                        sent.flatMap(response -> only(response, poll.partition(), isolation)));
     }
 
     private static CallResult<Fetched> only(
