@@ -23,6 +23,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import io.taffrail.kernel.runtime.DownloadTurns;
+import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.QueueResult;
@@ -409,9 +410,13 @@ final class Queue {
         }
         if (delivery == null || delivery.regions().isEmpty()) {
             if (scan.tooLarge() instanceof Rejection why) {
-                warnOnce(why);
                 endTurn();
-                fetch.fail(key, why);
+                if (BatchLimit.withheldBytes(why) > 0) {
+                    fetch.withhold(key, why);
+                } else {
+                    warnOnce(why);
+                    fetch.fail(key, why);
+                }
                 return true;
             }
             if (scan.isInterrupted()) {

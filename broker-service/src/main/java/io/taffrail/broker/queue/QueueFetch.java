@@ -42,6 +42,7 @@ public final class QueueFetch {
     private int pendingVisits;
     private int unconfirmed;
     private boolean hasVisitedAll;
+    private boolean isWithheld;
     private boolean hasLastAttempt;
     private boolean isExpired;
     private boolean isClosed;
@@ -120,6 +121,7 @@ public final class QueueFetch {
     synchronized @Nullable AcquireOptions remaining() {
         if (isClosed
                 || hasLastAttempt
+                || isWithheld
                 || (records > 0
                         && (records >= options.recordsMax() || bytes >= options.bytesMax()))) {
             return null;
@@ -163,6 +165,14 @@ public final class QueueFetch {
 
     void fail(QueueKey key, Rejection error) {
         update(() -> results.add(new Result(key, null, error)));
+    }
+
+    /** Also skips the other partitions, whose backlog would keep the gateway from returning. */
+    void withhold(QueueKey key, Rejection why) {
+        update(() -> {
+            isWithheld = true;
+            results.add(new Result(key, null, why));
+        });
     }
 
     private void update(Runnable change) {

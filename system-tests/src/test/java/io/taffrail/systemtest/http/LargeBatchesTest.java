@@ -14,9 +14,11 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -31,11 +33,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A batch that a broker stores, but that does not fit into a gateway's default heap. */
+/** Batches that fill or exceed a gateway's share of its default heap. */
 @Tag("system")
 class LargeBatchesTest {
 
     private static final int LARGE_BYTES = 60_000_000;
+    private static final int FITTING_BYTES = 31_000_000;
     private static final int BATCH_BYTES_MAX = 64 << 20;
     private static final String TOPIC = "videos";
     private static final String RECEIVE = "queues/workers/receive?limit=1&lock=10m";
@@ -81,6 +84,64 @@ class LargeBatchesTest {
         }
     }
 
+    @Test
+    void manyReadersOfTheLargestBatchesAreServed(@TempDir Path directory) throws Exception {
+        try (http;
+                var node = new NodeProcess(directory)) {
+            node.start();
+            write(
+                    node,
+                    IntStream.range(0, 4)
+                            .mapToObj(each -> record(each, new byte[FITTING_BYTES]))
+                            .toList());
+
+            List<CompletableFuture<HttpResponse<Void>>> responses = new ArrayList<>();
+            for (int each = 0; each < 8; each++) {
+                for (HttpRequest request :
+                        List.of(
+                                request(node, "GET", "partitions/%d/records/0".formatted(each % 4)),
+                                request(node, "GET", "records?from=earliest&limit=1"),
+                                request(
+                                        node,
+                                        "POST",
+                                        "queues/q%d/receive?limit=1&wait=20s".formatted(each)))) {
+                    responses.add(http.sendAsync(request, BodyHandlers.discarding()));
+                }
+            }
+
+            // The spool for responses can be full.
+            assertThat(responses)
+                    .extracting(each -> each.join().statusCode())
+                    .contains(200)
+                    .isSubsetOf(200, 503);
+            assertThat(send(node, "GET", "partitions/3/records/0").join().body().length())
+                    .isGreaterThan(FITTING_BYTES);
+            assertThat(node.output()).doesNotContain("OutOfMemoryError", "waits in");
+        }
+    }
+
+    @Test
+    void aQueueDeliversALargeBatchBesideABacklog(@TempDir Path directory) throws Exception {
+        try (http;
+                var node = new NodeProcess(directory)) {
+            node.start();
+            List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
+            records.add(record(0, "x".repeat(3_000_000).getBytes(UTF_8)));
+            IntStream.range(0, 150)
+                    .forEach(each -> records.add(record(1 + each % 3, "small".getBytes(UTF_8))));
+            write(node, records);
+
+            // Each receive starts at a random one of the four partitions.
+            assertThat(
+                            Stream.generate(() -> receive(node, ""))
+                                    .limit(100)
+                                    .filter(each -> each.length() > 3_000_000)
+                                    .findFirst())
+                    .hasValueSatisfying(job ->
+                            assertThat(job.replace("xxxx", "")).contains("\"delivery_count\":1,"));
+        }
+    }
+
     private String receive(NodeProcess node, String parameters) {
         return send(node, "POST", RECEIVE + "&wait=20s" + parameters).join().body();
     }
@@ -118,14 +179,27 @@ class LargeBatchesTest {
 
     private CompletableFuture<HttpResponse<String>> send(
             NodeProcess node, String method, String path) {
-        return http.sendAsync(
-                HttpRequest.newBuilder(URI.create(node.httpUrl() + "/topics/" + TOPIC + "/" + path))
-                        .method(method, BodyPublishers.noBody())
-                        .build(),
-                BodyHandlers.ofString());
+        return http.sendAsync(request(node, method, path), BodyHandlers.ofString());
+    }
+
+    private static HttpRequest request(NodeProcess node, String method, String path) {
+        return HttpRequest.newBuilder(URI.create(node.httpUrl() + "/topics/" + TOPIC + "/" + path))
+                .method(method, BodyPublishers.noBody())
+                .build();
+    }
+
+    private static ProducerRecord<byte[], byte[]> record(int partition, byte[] value) {
+        return new ProducerRecord<>(TOPIC, partition, null, value);
     }
 
     private static void write(NodeProcess node, byte[]... values) throws Exception {
+        write(node, Stream.of(values).map(each -> record(0, each)).toList());
+    }
+
+    private static void write(NodeProcess node, List<ProducerRecord<byte[], byte[]>> records)
+            throws Exception {
+        int partitions =
+                records.stream().mapToInt(ProducerRecord::partition).max().orElseThrow() + 1;
         Map<String, Object> settings =
                 Map.of(
                         "bootstrap.servers", node.bootstrapServers(),
@@ -136,11 +210,11 @@ class LargeBatchesTest {
                         new KafkaProducer<>(
                                 settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             var topic =
-                    new NewTopic(TOPIC, 1, (short) 1)
+                    new NewTopic(TOPIC, partitions, (short) 1)
                             .configs(Map.of("max.message.bytes", "" + BATCH_BYTES_MAX));
             admin.createTopics(List.of(topic)).all().get();
-            for (byte[] value : values) {
-                producer.send(new ProducerRecord<>(TOPIC, value)).get();
+            for (var record : records) {
+                producer.send(record).get();
             }
         }
     }

@@ -6,6 +6,8 @@ import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.nio.ByteBuffer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
@@ -13,29 +15,43 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tagged field of a Fetch or ShareFetch request with the largest batch that a gateway can hold.
  * Without it, the first batch of a response can have any size.
+ *
+ * @param roomBytes a larger batch is withheld until the gateway has reserved memory for it
+ * @param bytesMax a larger batch never fits
  */
-public record BatchLimit(long bytesMax) {
+public record BatchLimit(long roomBytes, long bytesMax) {
 
-    public static final BatchLimit NONE = new BatchLimit(Long.MAX_VALUE);
+    public static final BatchLimit NONE = new BatchLimit(Long.MAX_VALUE, Long.MAX_VALUE);
 
-    /** A batch and its JSON are in the heap while further batches arrive. */
-    public static final BatchLimit OF_PROCESS =
-            new BatchLimit(NodeMemory.OF_PROCESS.heapBytes() / 8);
+    /** The ordinary reservations of readers cover batches up to this size. */
+    public static final int ORDINARY_BYTES_MAX = 2 << 20;
+
+    /** A batch and its JSON are in the heap together. */
+    public static final long PROCESS_BYTES_MAX = NodeMemory.OF_PROCESS.heapBytes() / 8;
 
     private static final int TAG = 10_002;
+    private static final int FIELD_BYTES = 2 * Long.BYTES;
+    private static final String WITHHELD = " bytes of reserved memory";
+    private static final Pattern WITHHELD_BYTES = Pattern.compile("needs (\\d{1,10})" + WITHHELD);
+
+    /** The limit of a reader in this process that has reserved that much for a large batch. */
+    public static BatchLimit withRoom(long reservedBytes) {
+        return new BatchLimit(Math.max(ORDINARY_BYTES_MAX, reservedBytes), PROCESS_BYTES_MAX);
+    }
 
     /** Call it last, because a request's tags must ascend. */
     public void addTo(Message request, MetadataImage cluster) {
         if (cluster.featureLevel(RulesLevels.FEATURE) >= RulesLevels.BATCH_LIMITS) {
-            byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(bytesMax).array();
-            request.unknownTaggedFields().add(new RawTaggedField(TAG, value));
+            var value = ByteBuffer.allocate(FIELD_BYTES).putLong(roomBytes).putLong(bytesMax);
+            request.unknownTaggedFields().add(new RawTaggedField(TAG, value.array()));
         }
     }
 
     public static BatchLimit of(Message request) {
         for (RawTaggedField field : request.unknownTaggedFields()) {
-            if (field.tag() == TAG && field.size() == Long.BYTES) {
-                return new BatchLimit(ByteBuffer.wrap(field.data()).getLong());
+            if (field.tag() == TAG && field.size() == FIELD_BYTES) {
+                var value = ByteBuffer.wrap(field.data());
+                return new BatchLimit(value.getLong(), value.getLong());
             }
         }
         return NONE;
@@ -43,11 +59,25 @@ public record BatchLimit(long bytesMax) {
 
     /** Why the batch must not be sent, or null. */
     public @Nullable Rejection rejection(long baseOffset, int sizeBytes) {
-        return sizeBytes <= bytesMax
+        if (sizeBytes > bytesMax) {
+            return new Rejection(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "the batch at offset %d has %d bytes, but the gateway's heap permits %d: increase its TAFFRAIL_HEAP, or use a Kafka client"
+                            .formatted(baseOffset, sizeBytes, bytesMax));
+        }
+        return sizeBytes <= roomBytes
                 ? null
                 : new Rejection(
                         ErrorCode.MESSAGE_TOO_LARGE,
-                        "the batch at offset %d has %d bytes, but the gateway's heap permits %d: increase its TAFFRAIL_HEAP, or use a Kafka client"
-                                .formatted(baseOffset, sizeBytes, bytesMax));
+                        "the batch at offset " + baseOffset + " needs " + sizeBytes + WITHHELD);
+    }
+
+    /** The room with which a rejected fetch can be repeated, or 0. */
+    public static long withheldBytes(Rejection why) {
+        if (why.reason() != ErrorCode.MESSAGE_TOO_LARGE) {
+            return 0;
+        }
+        Matcher bytes = WITHHELD_BYTES.matcher(why.message());
+        return bytes.find() ? Long.parseLong(bytes.group(1)) : 0;
     }
 }

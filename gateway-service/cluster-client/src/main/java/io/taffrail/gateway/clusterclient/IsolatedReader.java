@@ -61,6 +61,11 @@ record IsolatedReader(PartitionReader reader, Isolation isolation) implements Pa
     }
 
     @Override
+    public PartitionReader withRoom(long reservedBytes) {
+        return new IsolatedReader(reader.withRoom(reservedBytes), isolation);
+    }
+
+    @Override
     public CompletableFuture<Boolean> refreshLeaders() {
         return reader.refreshLeaders();
     }

@@ -123,6 +123,15 @@ public interface PartitionReader {
     }
 
     /**
+     * Returns a reader for a caller that reserves the memory for large batches. A fetch of one that
+     * exceeds the reservation fails with its {@link Read#withheldBytes}. Other readers receive
+     * large batches one at a time.
+     */
+    default PartitionReader withRoom(long reservedBytes) {
+        return this;
+    }
+
+    /**
      * The result of a fetch.
      *
      * @param batches zero or more batches; the first may begin before the requested offset. With

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.clusterclient;
 
+import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -20,8 +21,14 @@ public interface QueueSession {
      *
      * @param bytesMax can be exceeded by the first batch
      * @param lockMs or {@link QueueCommand#GROUP_DEFAULT}
+     * @param roomBytes the memory reserved for a large batch; see {@link PartitionReader#withRoom}
      */
-    CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs);
+    CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs, long roomBytes);
+
+    /** For a caller that reserves no memory. */
+    default CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs) {
+        return receive(recordsMax, bytesMax, lockMs, BatchLimit.PROCESS_BYTES_MAX);
+    }
 
     /** What the leaders last reported. */
     HeldLocks heldLocks();

@@ -9,6 +9,7 @@ import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.wire.BatchLimit;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
@@ -87,6 +88,21 @@ public sealed interface Read {
     /** The size of the fetched batches. */
     default int sizeBytes() {
         return this instanceof Records records ? records.fetched().batches().remaining() : 0;
+    }
+
+    /** The room that the next batch needs, or 0. See {@link PartitionReader#withRoom}. */
+    default long withheldBytes() {
+        return this instanceof Failed(Rejection why) ? BatchLimit.withheldBytes(why) : 0;
+    }
+
+    /** The same for the result of another kind of fetch. */
+    static long withheldBytes(CallResult<?> result) {
+        return result.fold(_ -> 0L, BatchLimit::withheldBytes);
+    }
+
+    /** Whether the batches, fetched or withheld, exceed what a reader ordinarily reserves. */
+    default boolean isLarge() {
+        return withheldBytes() > 0 || sizeBytes() > BatchLimit.ORDINARY_BYTES_MAX;
     }
 
     /** Classifies the error of a fetch or of a request for offsets. */

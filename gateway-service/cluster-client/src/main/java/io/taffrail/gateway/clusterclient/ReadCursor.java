@@ -97,7 +97,8 @@ public final class ReadCursor {
      * @return whether a read has a result now; false if the store or the leader is unavailable
      */
     public CompletableFuture<Boolean> download() {
-        return read(1, DOWNLOAD_POLL_MS)
+        return new ReadCursor(reader.withRoom(0), partition, position)
+                .read(1, DOWNLOAD_POLL_MS)
                 .thenCompose(read ->
                         read instanceof Read.NotAvailable(Rejection why) && Read.isDownloading(why)
                                 ? download()

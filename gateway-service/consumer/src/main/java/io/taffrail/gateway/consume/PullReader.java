@@ -136,7 +136,7 @@ final class PullReader {
         var probe =
                 new Probe(
                         position,
-                        new ReadCursor(reader, partition, position)
+                        new ReadCursor(reader.withRoom(0), partition, position)
                                 .read(PROBE_BYTES, waitMs)
                                 .thenApply(this::keep));
         probes.put(partition, probe);
@@ -145,8 +145,10 @@ final class PullReader {
 
     /** A fetch returns a whole batch, however few bytes it requests. */
     private Optional<Read> keep(Read read) {
-        return read instanceof Read.Records records
-                        && keepableBytes.addAndGet(-records.fetched().batches().remaining()) < 0
+        return read.withheldBytes() > 0
+                        || (read instanceof Read.Records records
+                                && keepableBytes.addAndGet(-records.fetched().batches().remaining())
+                                        < 0)
                 ? Optional.empty()
                 : Optional.of(read);
     }

@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Prefetches for one search, from a few partitions at a time, while the previous chunk is searched.
@@ -107,9 +107,9 @@ final class ReadAhead {
         CompletableFuture<Optional<Read>> result =
                 isAtLargeBatches
                         ? CompletableFuture.completedFuture(Optional.empty())
-                        : fetch(cursor, offset)
+                        : fetch(reader.withRoom(0), cursor, offset)
                                 .thenApply(read ->
-                                        isLarge(read) ? Optional.empty() : Optional.of(read));
+                                        read.isLarge() ? Optional.empty() : Optional.of(read));
         inFlight.add(
                 new Chunk(
                         cursor,
@@ -119,7 +119,8 @@ final class ReadAhead {
                         new LargeBatchMemory().releasing(room::close)));
     }
 
-    private CompletableFuture<Read> fetch(Cursor cursor, long offset) {
+    private static CompletableFuture<Read> fetch(
+            PartitionReader reader, Cursor cursor, long offset) {
         return new ReadCursor(reader, cursor.partition(), offset)
                 .skippingDeleted()
                 .readStored(FETCH_BYTES, DOWNLOAD_MS);
@@ -127,14 +128,11 @@ final class ReadAhead {
 
     /** Waits for the chunk's records. */
     Read read(Chunk chunk) {
-        Supplier<Read> fetch = () -> fetch(chunk.cursor, chunk.offset).join();
-        Read read = chunk.result.join().orElseGet(() -> chunk.large.fetch(fetch, Read::sizeBytes));
-        isAtLargeBatches = isLarge(read);
+        Function<PartitionReader, Read> fetch =
+                limited -> fetch(limited, chunk.cursor, chunk.offset).join();
+        Read read = chunk.result.join().orElseGet(() -> chunk.large.read(reader, fetch));
+        isAtLargeBatches = read.isLarge();
         return read;
-    }
-
-    private static boolean isLarge(Read read) {
-        return LargeBatchMemory.isLarge(read.sizeBytes());
     }
 
     /**

@@ -74,18 +74,22 @@ public final class ChunkReader implements AutoCloseable {
      */
     public CallResult<Optional<FetchedChunk>> read(
             TopicPartition partition, long offset, Function<ReadCursor, Read> fetch) {
-        return switch (memory.fetch(() -> restOr(fetch, partition, offset), Read::sizeBytes)) {
+        return switch (memory.read(reader, limited -> restOr(fetch, limited, partition, offset))) {
             case Read.Records records -> verify(records);
             case Read.CaughtUp _ -> CallResult.of(Optional.empty());
             case Read.Failure failure -> CallResult.failure(failure.why());
         };
     }
 
-    private Read restOr(Function<ReadCursor, Read> fetch, TopicPartition partition, long offset) {
+    private Read restOr(
+            Function<ReadCursor, Read> fetch,
+            PartitionReader limited,
+            TopicPartition partition,
+            long offset) {
         FetchedChunk known = last.get();
         Read rest = known == null ? null : known.rest(partition, offset);
         if (rest == null) {
-            return fetch.apply(new ReadCursor(reader, partition, offset));
+            return fetch.apply(new ReadCursor(limited, partition, offset));
         }
         // Without a fetch to wait for, a long batch would keep other requests off this CPU.
         Thread.yield();

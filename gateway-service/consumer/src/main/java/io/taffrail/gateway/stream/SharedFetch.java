@@ -142,9 +142,9 @@ final class SharedFetch {
                 .accept(end -> replace(NO_CHUNKS, end, end), why -> onFailure(Read.failure(why)));
     }
 
-    private Read read() {
+    private Read read(PartitionReader limited) {
         int fetchBytes = limits.fetchBytesOf(followed.getAsInt());
-        var cursor = new ReadCursor(reader, partition, ring.endOffset());
+        var cursor = new ReadCursor(limited, partition, ring.endOffset());
         Read read = cursor.read(fetchBytes, limits.fetchWaitMs()).join();
         logStartOffset.accumulateAndGet(cursor.logStartOffset(), Math::max);
         return read;
@@ -152,7 +152,7 @@ final class SharedFetch {
 
     private void fetch() {
         try (var large = new LargeBatchMemory()) {
-            switch (large.fetch(this::read, Read::sizeBytes)) {
+            switch (large.read(reader, this::read)) {
                 case Read.Records records -> append(records);
                 case Read.CaughtUp _ -> shrinkToShare();
                 case Read.Failure failure -> onFailure(failure);

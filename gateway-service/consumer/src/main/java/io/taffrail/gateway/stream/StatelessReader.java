@@ -243,7 +243,7 @@ public final class StatelessReader {
         var done = new CompletableFuture<Void>();
         positions.forEach((partition, position) ->
                 awaitRecord(
-                        new ReadCursor(reader, partition, position),
+                        new ReadCursor(reader.withRoom(0), partition, position),
                         Math.min(waitMs, POLL_MS_MAX),
                         done));
         for (int leftMs = waitMs;

@@ -103,13 +103,13 @@ final class TailOffsetFinder {
         for (long next = from; next < to; ) {
             long at = next;
             Read read =
-                    large.fetch(
-                            () ->
-                                    new ReadCursor(reader, partition, at)
+                    large.read(
+                            reader,
+                            limited ->
+                                    new ReadCursor(limited, partition, at)
                                             .knowingEnd(to)
                                             .skippingDeleted()
-                                            .next(FETCH_BYTES),
-                            Read::sizeBytes);
+                                            .next(FETCH_BYTES));
             if (!(read instanceof Read.Records records)) {
                 // Out of range: the log was truncated meanwhile.
                 return read instanceof Read.Failure failure && !(read instanceof Read.OutOfRange)

@@ -4,7 +4,6 @@ import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
 import io.taffrail.gateway.clusterclient.TopicPartition;
-import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
@@ -58,15 +57,12 @@ final class TableFeed {
         if (table.isEnded()) {
             return CompletableFuture.allOf();
         }
-        return new ReadCursor(reader, partition, table.partition(partition).position())
+        PartitionReader limited = maxWaitMs == 0 ? reader : reader.withRoom(0);
+        return new ReadCursor(limited, partition, table.partition(partition).position())
                 .read(maxBytes, maxWaitMs)
                 // Every partition's poll can return a large batch at once, so those wait for their
                 // turns.
-                .thenApply(read ->
-                        Optional.of(read)
-                                .filter(_ ->
-                                        maxWaitMs == 0
-                                                || !LargeBatchMemory.isLarge(read.sizeBytes())))
+                .thenApply(read -> Optional.of(read).filter(_ -> maxWaitMs == 0 || !read.isLarge()))
                 .thenAcceptAsync(
                         kept ->
                                 kept.ifPresentOrElse(

@@ -79,6 +79,12 @@ public final class TableReader implements StoredKeys {
                 : new TableReader(tables, reader, schemas, scheduler, other);
     }
 
+    /** See {@link PartitionReader#withRoom}. */
+    public TableReader withRoom(long reservedBytes) {
+        return new TableReader(
+                tables, reader.withRoom(reservedBytes), schemas, scheduler, isolation);
+    }
+
     /**
      * Whether {@link #find} would wait for a long log to be read, or fail because there are too
      * many keys.

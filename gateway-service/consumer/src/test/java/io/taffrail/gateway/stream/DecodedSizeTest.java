@@ -3,6 +3,7 @@ package io.taffrail.gateway.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.Read;
@@ -155,7 +156,8 @@ class DecodedSizeTest {
         await().until(() -> fetch.ring().endOffset() == 0);
 
         try (var other = new LargeBatchMemory()) {
-            other.fetch(() -> Runtime.getRuntime().maxMemory(), Long::longValue);
+            other.fetch(
+                    _ -> CallResult.of(Runtime.getRuntime().maxMemory()), Long::longValue, _ -> {});
             write(Compression.NONE, 1, "i".repeat(3 * MB));
             await().until(() -> LargeBatchMemory.usage().waitingCount() == 1);
             assertThat(fetch.ring().endOffset()).isZero();

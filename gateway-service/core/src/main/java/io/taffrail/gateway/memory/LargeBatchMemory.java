@@ -1,29 +1,30 @@
 package io.taffrail.gateway.memory;
 
-import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.kernel.memory.PoolUsage;
+import io.taffrail.protocol.wire.BatchLimit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reader's share of the memory for large batches. A fetch returns a whole batch, whatever size
- * it has requested and reserved. If the readers of this process already hold too many, the batch is
- * dropped, and fetched again when there is room. The holder must not wait for a client.
+ * One reader's share of the memory for large batches. A broker withholds such a batch and reports
+ * its size; the reader reserves that, and fetches again. A broker below level 11 sends it at once,
+ * so without room it is dropped. The holder must not wait for a client.
  */
 public final class LargeBatchMemory implements AutoCloseable {
 
-    /** The reservations of readers cover smaller fetches. */
-    private static final int LARGE_BYTES = 2 << 20;
-
     /** The largest batch that a gateway with this heap reads. Its encodings take more. */
     private static final MemoryBudget OF_PROCESS =
-            new MemoryBudget(NodeMemory.OF_PROCESS.heapBytes() / 8, 0, 0, 0);
+            new MemoryBudget(BatchLimit.PROCESS_BYTES_MAX, 0, 0, 0);
 
     private final MemoryBudget budget;
     private @Nullable ReservedMemory reserved;
-    private long droppedBytes;
+    private long neededBytes;
     private Runnable beforeWait = () -> {};
 
     public LargeBatchMemory() {
@@ -47,51 +48,84 @@ public final class LargeBatchMemory implements AutoCloseable {
     }
 
     public static boolean isLarge(long bytes) {
-        return bytes > LARGE_BYTES;
+        return bytes > BatchLimit.ORDINARY_BYTES_MAX;
     }
 
     /** Returns a result that may be kept until the next fetch, or until this is closed. Blocks. */
-    public <T> T fetch(Supplier<T> fetch, ToLongFunction<T> bytes) {
-        return fetch(fetch, bytes, _ -> {});
+    public Read read(PartitionReader reader, Function<PartitionReader, Read> fetch) {
+        return fetch(
+                room -> fetch.apply(reader.withRoom(room)),
+                Read::withheldBytes,
+                Read::sizeBytes,
+                _ -> {});
     }
 
     /**
+     * The same for other kinds of fetches.
+     *
+     * @param fetch takes the reserved bytes
      * @param undo reverts the effects of a fetch that is dropped, without waiting
      */
-    public <T> T fetch(Supplier<T> fetch, ToLongFunction<T> bytes, Consumer<T> undo) {
+    public <T> CallResult<T> fetch(
+            LongFunction<CallResult<T>> fetch, ToLongFunction<T> bytes, Consumer<T> undo) {
+        return fetch(
+                fetch,
+                result -> Read.withheldBytes(result),
+                result -> result.fold(bytes::applyAsLong, _ -> 0L),
+                result -> result.accept(undo, _ -> {}));
+    }
+
+    private <T> T fetch(
+            LongFunction<T> fetch,
+            ToLongFunction<T> withheldBytes,
+            ToLongFunction<T> bytes,
+            Consumer<T> undo) {
         close();
         while (true) {
-            T kept = keep(fetch.get(), bytes, undo);
+            T kept = keep(fetch.apply(reservedBytes()), withheldBytes, bytes, undo);
             if (kept != null) {
                 return kept;
             }
-            beforeWait.run();
-            reserved = awaitRoom();
+            if (!tryReserve(neededBytes)) {
+                beforeWait.run();
+                reserved = awaitRoom();
+            }
         }
     }
 
-    private <T> @Nullable T keep(T result, ToLongFunction<T> size, Consumer<T> undo) {
-        long bytes = size.applyAsLong(result);
-        if (!isLarge(bytes)) {
-            close();
-            return result;
+    /** A separate method, so that no variable keeps a dropped batch during the wait. */
+    private <T> @Nullable T keep(
+            T result, ToLongFunction<T> withheldBytes, ToLongFunction<T> bytes, Consumer<T> undo) {
+        neededBytes = withheldBytes.applyAsLong(result);
+        if (neededBytes > 0) {
+            return null;
         }
-        if (reserved == null || reserved.bytes() < bytes) {
+        neededBytes = bytes.applyAsLong(result);
+        if (!isLarge(neededBytes)) {
+            close();
+        } else if (!tryReserve(neededBytes)) {
+            undo.accept(result);
+            return null;
+        }
+        return result;
+    }
+
+    private boolean tryReserve(long bytes) {
+        if (reservedBytes() < bytes) {
             close();
             reserved = budget.tryTake(bytes);
         }
-        if (reserved != null) {
-            return result;
-        }
-        undo.accept(result);
-        droppedBytes = bytes;
-        return null;
+        return reserved != null;
+    }
+
+    private long reservedBytes() {
+        return reserved == null ? 0 : reserved.bytes();
     }
 
     /** Like the fetch itself, the wait is not interrupted. */
     private ReservedMemory awaitRoom() {
         try {
-            return budget.takeInProgress(droppedBytes);
+            return budget.takeInProgress(neededBytes);
         } catch (InterruptedException e) {
             ReservedMemory room = awaitRoom();
             Thread.currentThread().interrupt();

@@ -3,9 +3,13 @@ package io.taffrail.gateway.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.wire.BatchLimit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 class LargeBatchMemoryTest {
@@ -34,6 +38,38 @@ class LargeBatchMemoryTest {
     }
 
     @Test
+    void aWithheldBatchIsSentOnlyOnceItsMemoryIsReserved() {
+        fetch(first, 20 * MB);
+        List<Long> rooms = new CopyOnWriteArrayList<>();
+        LongFunction<CallResult<Long>> broker =
+                room -> {
+                    rooms.add(room);
+                    Rejection why = new BatchLimit(room, 32 * MB).rejection(7, 15 << 20);
+                    return why == null ? CallResult.of(15 * MB) : CallResult.failure(why);
+                };
+
+        var waiting =
+                CompletableFuture.supplyAsync(
+                        () -> second.fetch(broker, Long::longValue, dropped::add));
+        await().until(() -> budget.waitingCount() == 1);
+        first.close();
+
+        assertThat(waiting.join()).isEqualTo(CallResult.of(15 * MB));
+        assertThat(rooms).containsExactly(0L, 15 * MB);
+        assertThat(dropped).isEmpty();
+        assertThat(budget.takenBytes()).isEqualTo(15 * MB);
+    }
+
+    @Test
+    void aBatchThatNeverFitsReservesNothing() {
+        CallResult<Long> rejected =
+                CallResult.failure(new BatchLimit(0, 32 * MB).rejection(7, 33 << 20));
+
+        assertThat(first.fetch(_ -> rejected, Long::longValue, dropped::add)).isEqualTo(rejected);
+        assertThat(budget.takenBytes()).isZero();
+    }
+
+    @Test
     void aLoneReaderAndOrdinaryBatchesNeverWait() {
         fetch(first, 100 * MB);
         fetch(first, 100 * MB);
@@ -45,6 +81,7 @@ class LargeBatchMemoryTest {
     }
 
     private long fetch(LargeBatchMemory memory, long bytes) {
-        return memory.fetch(() -> bytes, Long::longValue, dropped::add);
+        return memory.fetch(_ -> CallResult.of(bytes), Long::longValue, dropped::add)
+                .fold(size -> size, _ -> 0L);
     }
 }

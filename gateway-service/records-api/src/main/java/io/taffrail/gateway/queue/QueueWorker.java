@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -177,10 +177,11 @@ public final class QueueWorker {
             CallResult<Received> response =
                     receiveWithin(
                             large,
-                            () -> {
+                            room -> {
                                 requestedMs.set(services.clock().nowMs());
                                 return queue().flatMap(_ ->
-                                        session.receive(limit, FETCH_BYTES, options.lockMs()));
+                                        session.receive(
+                                                limit, FETCH_BYTES, options.lockMs(), room));
                             },
                             receipts -> {
                                 var _ = settle(receipts, Action.RETURN, 0, null);
@@ -221,21 +222,17 @@ public final class QueueWorker {
     /**
      * Receives records whose batches fit into the memory.
      *
+     * @param receive takes the reserved bytes
      * @param giveBack returns the others to the queue, by their receipts
      */
     public static CallResult<Received> receiveWithin(
             LargeBatchMemory memory,
-            Supplier<CallResult<Received>> receive,
+            LongFunction<CallResult<Received>> receive,
             Consumer<List<String>> giveBack) {
         return memory.fetch(
                 receive,
-                result -> result.fold(Received::sizeBytes, _ -> 0L),
-                result ->
-                        result.accept(
-                                dropped ->
-                                        giveBack.accept(
-                                                dropped.jobs().stream().map(Job::receipt).toList()),
-                                _ -> {}));
+                Received::sizeBytes,
+                dropped -> giveBack.accept(dropped.jobs().stream().map(Job::receipt).toList()));
     }
 
     /** Encodes the first jobs, and returns their receipts. */

@@ -84,9 +84,9 @@ final class DeliverySource {
             missingBytes = 0;
             return QueueWorker.receiveWithin(
                             large,
-                            () -> {
+                            room -> {
                                 lockedMs.set(services.monotonicMs());
-                                return session.receive(recordsMax, FETCH_BYTES, LOCK_MS);
+                                return session.receive(recordsMax, FETCH_BYTES, LOCK_MS, room);
                             },
                             receipts ->
                                     receipts.forEach(

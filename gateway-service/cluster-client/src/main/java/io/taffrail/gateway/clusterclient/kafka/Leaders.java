@@ -3,9 +3,7 @@ package io.taffrail.gateway.clusterclient.kafka;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.TopicPartition;
-import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -25,8 +23,6 @@ import java.util.function.Supplier;
 
 /** Finds the leader of a partition in the current metadata image. */
 final class Leaders {
-
-    private static final int LARGE_BATCH_BYTES = 2 << 20;
 
     private final Supplier<MetadataImage> image;
 
@@ -81,15 +77,6 @@ final class Leaders {
     /** The partition's records in object storage. */
     TierImage tier(Leader leader, TopicPartition key) {
         return image.get().tier(leader.topicId(), key.partition());
-    }
-
-    /** Whether the topic's own settings permit batches that would hold up a shared connection. */
-    boolean hasLargeBatches(String topic) {
-        String bytes =
-                image.get()
-                        .configs(ConfigResource.topic(topic))
-                        .get(TopicConfigs.MAX_MESSAGE_BYTES);
-        return bytes != null && Long.parseLong(bytes.strip()) > LARGE_BATCH_BYTES;
     }
 
     boolean estimateTimes() {

@@ -11,6 +11,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.errors.ErrorTable;
+import io.taffrail.protocol.wire.BatchLimit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -68,6 +69,7 @@ final class LongPolls {
             Leader leader,
             long offset,
             int maxBytes,
+            BatchLimit limit,
             long deadlineNs,
             CompletableFuture<CallResult<Fetched>> result) {
         Key key() {

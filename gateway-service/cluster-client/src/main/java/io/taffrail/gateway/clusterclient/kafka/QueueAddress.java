@@ -66,8 +66,8 @@ record QueueAddress(String group, UUID topicId, int leaderId, NodeAddress leader
     }
 
     CompletableFuture<CallResult<ShareFetchResponseData>> send(
-            NodeRequests requests, Lane lane, ShareFetchRequestData request) {
-        BatchLimit.OF_PROCESS.addTo(request, requests.image());
+            NodeRequests requests, Lane lane, ShareFetchRequestData request, long roomBytes) {
+        BatchLimit.withRoom(roomBytes).addTo(request, requests.image());
         long timeoutMs = (long) request.maxWaitMs() + WireQueueLeaders.TIMEOUT_MS;
         List<Duty> led =
                 request.topics().stream()

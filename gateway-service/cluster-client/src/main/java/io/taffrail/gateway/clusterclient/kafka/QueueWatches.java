@@ -80,7 +80,7 @@ final class QueueWatches {
     private void watch(QueueId queue, QueueAddress address, List<Integer> partitions, int lane) {
         var request =
                 address.request(partitions, 0, QueueCommand.GROUP_DEFAULT).setMaxWaitMs(WATCH_MS);
-        if (address.send(requests, LanePurpose.QUEUE_WATCH.lane(lane), request)
+        if (address.send(requests, LanePurpose.QUEUE_WATCH.lane(lane), request, 0)
                 .join()
                 .fold(QueueWatches::hasError, _ -> true)) {
             Scheduler.SYSTEM.completeAfter(RETRY_MS, new CompletableFuture<>(), true).join();

@@ -33,8 +33,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Sends Fetch requests to partition leaders. A broker responds in order, so small reads, large
- * reads, reads from its disk, topics with large batches and the long polls of each isolation level
- * have separate connections.
+ * reads, reads from its disk, large batches and the long polls of each isolation level have
+ * separate connections.
  */
 final class WireFetches {
 
@@ -59,7 +59,8 @@ final class WireFetches {
             long offset,
             int maxBytes,
             int maxWaitMs,
-            Isolation isolation) {
+            Isolation isolation,
+            BatchLimit limit) {
         return leaders.of(partition)
                 .thenRequest(leader -> {
                     var poll =
@@ -68,6 +69,7 @@ final class WireFetches {
                                     leader,
                                     offset,
                                     maxBytes,
+                                    limit,
                                     clock.nanoTime() + maxWaitMs * 1_000_000L,
                                     new CompletableFuture<>());
                     return (maxWaitMs > 0
@@ -84,12 +86,20 @@ final class WireFetches {
 
     /** A session has one offset per partition, so a download must not keep it from the log end. */
     private CompletableFuture<CallResult<Fetched>> await(Poll poll, Isolation isolation) {
-        return poll.offset() < leaders.tier(poll.leader(), poll.partition()).endOffset()
-                ? fetchUploaded(poll, isolation, clock.nanoTime())
+        if (poll.offset() < leaders.tier(poll.leader(), poll.partition()).endOffset()) {
+            return fetchUploaded(poll, isolation, clock.nanoTime());
+        }
+        return isOfLargeBatch(poll)
+                ? fetchNow(poll, isolation)
                 : client.during(poll.leader().duty(), () -> longPoll(poll, isolation))
                         .exceptionally(failure ->
                                 CallErrors.unreachable(
                                         failure, "the leader of " + poll.partition()));
+    }
+
+    /** A reader reserves room only for a batch that exists. */
+    private static boolean isOfLargeBatch(Poll poll) {
+        return poll.limit().roomBytes() > BatchLimit.ORDINARY_BYTES_MAX;
     }
 
     private CompletableFuture<CallResult<Fetched>> fetchUploaded(
@@ -157,7 +167,7 @@ final class WireFetches {
                         .setMaxBytes(poll.maxBytes())
                         .setTopics(List.of(topic));
         Lane lane =
-                leaders.hasLargeBatches(poll.partition().topic())
+                isOfLargeBatch(poll)
                         ? purpose.separateLane()
                         : purpose.laneOf(poll.partition().hashCode());
         return send(
@@ -165,6 +175,7 @@ final class WireFetches {
                         poll.leader().address(),
                         lane,
                         request,
+                        poll.limit(),
                         "the leader of " + poll.partition())
                 .thenApply(sent ->
                         sent.flatMap(response -> only(response, poll.partition(), isolation)));
@@ -182,8 +193,13 @@ final class WireFetches {
     }
 
     private CompletableFuture<CallResult<FetchResponseData>> send(
-            Duty duty, NodeAddress broker, Lane lane, FetchRequestData request, String name) {
-        BatchLimit.OF_PROCESS.addTo(request, leaders.image());
+            Duty duty,
+            NodeAddress broker,
+            Lane lane,
+            FetchRequestData request,
+            BatchLimit limit,
+            String name) {
+        limit.addTo(request, leaders.image());
         return client.during(duty)
                 .send(
                         broker,
@@ -262,6 +278,7 @@ final class WireFetches {
                             broker.address(),
                             lane,
                             request,
+                            BatchLimit.withRoom(0),
                             "the broker at " + broker.address()));
         }
 

@@ -18,6 +18,7 @@ import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
+import io.taffrail.protocol.wire.BatchLimit;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -52,6 +53,9 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
     private final WireConditions conditions;
     private final WireFetches fetches;
 
+    /** Null if the caller reserves no memory for large batches. */
+    private final @Nullable BatchLimit limit;
+
     WirePartitions(NodeClient client, NodeRequests requests, Clock clock) {
         this.client = client;
         this.requests = requests;
@@ -60,6 +64,22 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
 
         this.conditions = new WireConditions(client, leaders);
         this.fetches = new WireFetches(client, leaders, clock);
+        this.limit = null;
+    }
+
+    private WirePartitions(WirePartitions shared, BatchLimit limit) {
+        this.client = shared.client;
+        this.requests = shared.requests;
+        this.leaders = shared.leaders;
+        this.manyOffsets = shared.manyOffsets;
+        this.conditions = shared.conditions;
+        this.fetches = shared.fetches;
+        this.limit = limit;
+    }
+
+    @Override
+    public PartitionReader withRoom(long reservedBytes) {
+        return new WirePartitions(this, BatchLimit.withRoom(reservedBytes));
     }
 
     @Override
@@ -145,7 +165,9 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
             int maxBytes,
             int maxWaitMs,
             Isolation isolation) {
-        return fetches.fetch(partition, offset, maxBytes, maxWaitMs, isolation);
+        Function<BatchLimit, CompletableFuture<CallResult<Fetched>>> fetch =
+                room -> fetches.fetch(partition, offset, maxBytes, maxWaitMs, isolation, room);
+        return limit == null ? LargeBatchTurns.OF_PROCESS.fetch(fetch) : fetch.apply(limit);
     }
 
     @Override

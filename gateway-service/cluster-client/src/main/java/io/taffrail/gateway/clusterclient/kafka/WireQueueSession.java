@@ -16,6 +16,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Retries;
+import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -36,6 +37,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches from one leader after another. Each leader reports what the worker holds there, and each
@@ -45,7 +47,10 @@ final class WireQueueSession implements QueueSession {
 
     private static final SecureRandom TOKENS = new SecureRandom();
 
-    private record FetchOptions(TopicImage topic, int records, int bytes, long lockMs) {}
+    private record FetchOptions(
+            TopicImage topic, int records, int bytes, long lockMs, long roomBytes) {}
+
+    private record Withheld(QueueAddress leader, int partition, Rejection why) {}
 
     private final NodeRequests requests;
     private final WireWorkQueue queue;
@@ -59,6 +64,9 @@ final class WireQueueSession implements QueueSession {
 
     /** The leaders at which the worker has a session. */
     private final Map<QueueAddress, HeldLocks> reported = new HashMap<>();
+
+    /** The large batch that the last receive had no room for. */
+    private @Nullable Withheld withheld;
 
     WireQueueSession(
             NodeRequests requests,
@@ -76,9 +84,10 @@ final class WireQueueSession implements QueueSession {
     }
 
     @Override
-    public CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs) {
+    public CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs, long roomBytes) {
         return queue.topic(Operation.READ, Operation.READ)
-                .flatMap(topic -> receive(new FetchOptions(topic, recordsMax, bytesMax, lockMs)));
+                .flatMap(topic ->
+                        receive(new FetchOptions(topic, recordsMax, bytesMax, lockMs, roomBytes)));
     }
 
     private CallResult<Received> receive(FetchOptions options) {
@@ -91,12 +100,24 @@ final class WireQueueSession implements QueueSession {
                 received = fetchFromAny(options, errors);
             }
         }
+        if (withheld != null) {
+            errors.addFirst(withheld.why);
+        }
         return received.parts().isEmpty() && !errors.isEmpty()
                 ? CallResult.failure(errors.getFirst())
                 : CallResult.of(received);
     }
 
     private Received fetchFromAny(FetchOptions options, List<Rejection> errors) {
+        Withheld large = withheld;
+        withheld = null;
+        if (large != null && options.roomBytes > 0) {
+            // A random partition would rarely be the one for which the memory is reserved.
+            Received received = fetch(large.leader, List.of(large.partition), options, errors);
+            if (!received.parts().isEmpty() || withheld != null) {
+                return received;
+            }
+        }
         var leaders = QueueAddress.all(requests, group, options.topic, errors::add);
         var order = new ArrayList<>(leaders.keySet());
         Collections.rotate(order, ThreadLocalRandom.current().nextInt());
@@ -114,7 +135,7 @@ final class WireQueueSession implements QueueSession {
             List<Integer> partitions = Objects.requireNonNull(leaders.get(leader));
             turns.take(leader, partitions.size());
             Received received = fetch(leader, partitions, options, errors);
-            if (!received.parts().isEmpty()) {
+            if (!received.parts().isEmpty() || withheld != null) {
                 return received;
             }
         }
@@ -127,7 +148,7 @@ final class WireQueueSession implements QueueSession {
      */
     private void loadTakenOver(QueueAddress leader, List<Integer> partitions) {
         if (turns.hasTakenOver(leader, partitions.size())) {
-            var _ = send(leader, leader.request(partitions, 0, QueueCommand.GROUP_DEFAULT));
+            var _ = send(leader, leader.request(partitions, 0, QueueCommand.GROUP_DEFAULT), 0);
         }
     }
 
@@ -142,7 +163,7 @@ final class WireQueueSession implements QueueSession {
                 address.request(partitions, token, options.lockMs)
                         .setMaxRecords(options.records)
                         .setMaxBytes(options.bytes);
-        CallResult<ShareFetchResponseData> result = exchange(address, request);
+        CallResult<ShareFetchResponseData> result = exchange(address, request, options.roomBytes);
         if (!(result instanceof CallResult.Success<ShareFetchResponseData>(var response))) {
             result.accept(_ -> {}, errors::add);
             return Received.NOTHING;
@@ -151,7 +172,15 @@ final class WireQueueSession implements QueueSession {
         for (var data : QueueAddress.partitions(response)) {
             if (CallErrors.isError(data.errorCode())) {
                 CallErrors.of(data.errorCode(), data.errorMessage(), "receiving")
-                        .accept(_ -> {}, errors::add);
+                        .accept(
+                                _ -> {},
+                                why -> {
+                                    errors.add(why);
+                                    if (BatchLimit.withheldBytes(why) > 0) {
+                                        withheld =
+                                                new Withheld(address, data.partitionIndex(), why);
+                                    }
+                                });
             }
             if (!data.acquiredRecords().isEmpty()) {
                 parts.add(part(options.topic, token, data));
@@ -171,7 +200,7 @@ final class WireQueueSession implements QueueSession {
 
     /** Sends a fetch in the worker's session, and records the leader's report. */
     private CallResult<ShareFetchResponseData> exchange(
-            QueueAddress address, ShareFetchRequestData request) {
+            QueueAddress address, ShareFetchRequestData request, long roomBytes) {
         boolean isOpen = reported.remove(address) != null;
         HeldLocks elsewhere = heldLocks();
         int room = isLimited() ? elsewhere.room(limit) : limit;
@@ -180,7 +209,7 @@ final class WireQueueSession implements QueueSession {
             new WorkerSession(id, Step.FETCH, room, elsewhere.records() > 0, commands.get())
                     .addTo(request);
         }
-        CallResult<ShareFetchResponseData> result = send(address, request).join();
+        CallResult<ShareFetchResponseData> result = send(address, request, roomBytes).join();
         HeldLocks heldLocks =
                 result instanceof CallResult.Success<ShareFetchResponseData>(var response)
                         ? HeldLocks.of(response)
@@ -193,8 +222,9 @@ final class WireQueueSession implements QueueSession {
 
     /** Uses the same connection as settlements, so that closing the session cannot overtake one. */
     private CompletableFuture<CallResult<ShareFetchResponseData>> send(
-            QueueAddress address, ShareFetchRequestData request) {
-        return address.send(requests, WireQueueLeaders.lane(group, address.topicId()), request);
+            QueueAddress address, ShareFetchRequestData request, long roomBytes) {
+        return address.send(
+                requests, WireQueueLeaders.lane(group, address.topicId()), request, roomBytes);
     }
 
     private Received.Part part(
@@ -234,7 +264,7 @@ final class WireQueueSession implements QueueSession {
     }
 
     private void refresh(QueueAddress address) {
-        var _ = exchange(address, address.request(List.of(), 0, QueueCommand.GROUP_DEFAULT));
+        var _ = exchange(address, address.request(List.of(), 0, QueueCommand.GROUP_DEFAULT), 0);
     }
 
     @Override
@@ -270,6 +300,6 @@ final class WireQueueSession implements QueueSession {
     private CompletableFuture<?> close(QueueAddress address, Step step) {
         reported.remove(address);
         var request = address.request(List.of(), 0, QueueCommand.GROUP_DEFAULT);
-        return send(address, new WorkerSession(id, step, 0, false, 0).addTo(request));
+        return send(address, new WorkerSession(id, step, 0, false, 0).addTo(request), 0);
     }
 }

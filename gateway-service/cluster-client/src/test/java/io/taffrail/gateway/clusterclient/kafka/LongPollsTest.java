@@ -13,6 +13,7 @@ import io.taffrail.kernel.metadata.Duty;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.wire.BatchLimit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +90,7 @@ class LongPollsTest implements LongPolls.Port, Clock {
                         LEADER,
                         offset,
                         100,
+                        BatchLimit.NONE,
                         nanoTime() + 1_000_000_000,
                         new CompletableFuture<>());
         polls.add(poll);

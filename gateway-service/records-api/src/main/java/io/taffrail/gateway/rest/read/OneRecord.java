@@ -84,12 +84,12 @@ final class OneRecord {
         try (ReservedMemory heap = memory.reading().takeInProgress(HEAP_BYTES);
                 var large = new LargeBatchMemory().releasing(heap::close)) {
             Read read =
-                    large.fetch(
-                            () ->
-                                    new ReadCursor(reader.of(isolation), partition, offset)
+                    large.read(
+                            reader.of(isolation),
+                            limited ->
+                                    new ReadCursor(limited, partition, offset)
                                             .confirmingEnd()
-                                            .next(FETCH_BYTES),
-                            Read::sizeBytes);
+                                            .next(FETCH_BYTES));
             JsonBytes json = find(read, offset, encoding, heap);
             if (json == null) {
                 return 0;

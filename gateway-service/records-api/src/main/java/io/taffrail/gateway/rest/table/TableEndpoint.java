@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest.table;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -30,7 +31,7 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 
 /**
  * {@code GET /topics/{t}/table} and {@code GET /topics/{t}/table/{key}}: the latest records of a
@@ -85,8 +86,11 @@ public final class TableEndpoint {
         if (rejection != null) {
             throw new ProblemException(Problem.of(rejection));
         }
-        Supplier<KeyLookup> find =
-                () -> orProblem(key.find(reader.of(SubscribeQuery.isolation(call)), partitions));
+        LongFunction<CallResult<KeyLookup>> find =
+                room ->
+                        key.find(
+                                reader.of(SubscribeQuery.isolation(call)).withRoom(room),
+                                partitions);
         // Off-heap, because the client may not read it.
         try (HeldBytes body = memory.hold()) {
             long missingBytes = hold(call, topic, keyText, key, find, body, false);
@@ -110,7 +114,7 @@ public final class TableEndpoint {
             String topic,
             String keyText,
             TableKeys key,
-            Supplier<KeyLookup> find,
+            LongFunction<CallResult<KeyLookup>> find,
             HeldBytes held,
             boolean isReserved)
             throws IOException, InterruptedException {
@@ -118,7 +122,8 @@ public final class TableEndpoint {
         Encoding encoding = SubscribeQuery.encoding(call, Framing.LINE);
         try (ReservedMemory heap = memory.reading().takeInProgress(FETCH_BYTES);
                 var large = new LargeBatchMemory().releasing(heap::close)) {
-            TableRecord latest = large.fetch(find, TableEndpoint::fetchedBytes).latest();
+            TableRecord latest =
+                    orProblem(large.fetch(find, TableEndpoint::fetchedBytes, _ -> {})).latest();
             if (latest == null) {
                 throw new ProblemException(key.notFound(topic));
             }
