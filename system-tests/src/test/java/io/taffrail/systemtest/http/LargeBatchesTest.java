@@ -142,6 +142,38 @@ class LargeBatchesTest {
         }
     }
 
+    @Test
+    void aKeyInEveryPartitionIsLookedUpWithinTheHeap(@TempDir Path directory) throws Exception {
+        try (http;
+                var node = new NodeProcess(directory)) {
+            node.start();
+            byte[] value = "x".repeat(3_000_000).getBytes(UTF_8);
+            long nowMs = System.currentTimeMillis();
+            write(
+                    node,
+                    IntStream.range(0, 100)
+                            .mapToObj(each ->
+                                    new ProducerRecord<>(
+                                            TOPIC,
+                                            each,
+                                            nowMs - Math.abs(each - 42),
+                                            "same".getBytes(UTF_8),
+                                            value))
+                            .toList());
+
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() ->
+                            assertThat(
+                                            send(node, "GET", "table/same")
+                                                    .join()
+                                                    .body()
+                                                    .replace("xxxx", ""))
+                                    .contains("\"partition\":42,"));
+            assertThat(send(node, "DELETE", "table/same").join().statusCode()).isEqualTo(200);
+            assertThat(send(node, "GET", "table/same").join().statusCode()).isEqualTo(404);
+        }
+    }
+
     private String receive(NodeProcess node, String parameters) {
         return send(node, "POST", RECEIVE + "&wait=20s" + parameters).join().body();
     }
@@ -211,7 +243,14 @@ class LargeBatchesTest {
                                 settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             var topic =
                     new NewTopic(TOPIC, partitions, (short) 1)
-                            .configs(Map.of("max.message.bytes", "" + BATCH_BYTES_MAX));
+                            .configs(
+                                    Map.of(
+                                            "max.message.bytes",
+                                            "" + BATCH_BYTES_MAX,
+                                            "cleanup.policy",
+                                            records.getFirst().key() == null
+                                                    ? "delete"
+                                                    : "compact"));
             admin.createTopics(List.of(topic)).all().get();
             for (var record : records) {
                 producer.send(record).get();

@@ -2,6 +2,7 @@ package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.schema.StoredKeys.StoredKey;
+import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.TablePart;
 import java.util.Arrays;
 import java.util.List;
@@ -14,8 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param records the latest record of each partition that has the key, newest first. Producers of
  *     different libraries may send a key to different partitions
  * @param tables the partitions as they were at the lookup
+ * @param chunk starts with the {@link #latest} record, if its value was requested
  */
-public record KeyLookup(List<TableRecord> records, Map<TopicPartition, TablePart> tables) {
+public record KeyLookup(
+        List<TableRecord> records,
+        Map<TopicPartition, TablePart> tables,
+        @Nullable FetchedChunk chunk) {
 
     /** The newest record, or null when the key has none. */
     public @Nullable TableRecord latest() {
@@ -29,7 +34,8 @@ public record KeyLookup(List<TableRecord> records, Map<TopicPartition, TablePart
                         .filter(each ->
                                 keys.stream().anyMatch(key -> Arrays.equals(key, each.candidate())))
                         .toList(),
-                tables);
+                tables,
+                chunk);
     }
 
     /** Whether the record was in the log at the lookup, and is not among its results. */

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,12 +80,6 @@ public final class TableReader implements StoredKeys {
                 : new TableReader(tables, reader, schemas, scheduler, other);
     }
 
-    /** See {@link PartitionReader#withRoom}. */
-    public TableReader withRoom(long reservedBytes) {
-        return new TableReader(
-                tables, reader.withRoom(reservedBytes), schemas, scheduler, isolation);
-    }
-
     /**
      * Whether {@link #find} would wait for a long log to be read, or fail because there are too
      * many keys.
@@ -104,7 +99,20 @@ public final class TableReader implements StoredKeys {
      */
     public CompletableFuture<CallResult<KeyLookup>> find(
             List<TopicPartition> partitions, TableKey key, Map<TopicPartition, Long> atLeast) {
-        return new Lookup(partitions, key, atLeast).attempt();
+        return new Lookup(partitions, key, atLeast, false).attempt();
+    }
+
+    /**
+     * Like {@link #find}, with the {@link KeyLookup#chunk} of the latest record.
+     *
+     * @param reservedBytes see {@link PartitionReader#withRoom}
+     */
+    public CompletableFuture<CallResult<KeyLookup>> findWithValue(
+            List<TopicPartition> partitions, TableKey key, long reservedBytes) {
+        var limited =
+                new TableReader(
+                        tables, reader.withRoom(reservedBytes), schemas, scheduler, isolation);
+        return limited.new Lookup(partitions, key, Map.of(), true).attempt();
     }
 
     @Override
@@ -171,7 +179,7 @@ public final class TableReader implements StoredKeys {
             return CallResult.of(
                     Optional.of(new StoredKey(partition, location.offset(), known, null)));
         }
-        return readAll(List.of(location))
+        return readAll(List.of(location), (_, _) -> {})
                 .join()
                 .map(List::getFirst)
                 .flatMap(found -> {
@@ -193,9 +201,19 @@ public final class TableReader implements StoredKeys {
         private final List<TopicPartition> partitions;
         private final TableKey key;
         private final Map<TopicPartition, Long> atLeast;
+        private final boolean needsValue;
         private int attempts;
 
-        Lookup(List<TopicPartition> partitions, TableKey key, Map<TopicPartition, Long> atLeast) {
+        // Only one batch is kept, because a key can be in every partition.
+        private @Nullable TableRecord latest;
+        private @Nullable FetchedChunk latestChunk;
+
+        Lookup(
+                List<TopicPartition> partitions,
+                TableKey key,
+                Map<TopicPartition, Long> atLeast,
+                boolean needsValue) {
+            this.needsValue = needsValue;
             this.topic = partitions.getFirst().topic();
             this.partitions = partitions;
             this.key = key;
@@ -203,6 +221,8 @@ public final class TableReader implements StoredKeys {
         }
 
         CompletableFuture<CallResult<KeyLookup>> attempt() {
+            latest = null;
+            latestChunk = null;
             if (++attempts > ATTEMPTS_MAX) {
                 return CompletableFuture.completedFuture(
                         CallResult.failure(
@@ -218,9 +238,26 @@ public final class TableReader implements StoredKeys {
 
         private CompletableFuture<CallResult<KeyLookup>> read(
                 UUID topicId, Map<TopicPartition, TablePart> parts) {
-            return readAll(locations(topicId, parts, key.candidates()))
+            return readAll(locations(topicId, parts, key.candidates()), this::keepIfLatest)
                     .thenCompose(response ->
                             response.fold(found -> onRead(topicId, parts, found), this::onFailure));
+        }
+
+        private void keepIfLatest(TableRecord record, FetchedChunk chunk) {
+            var both = Stream.concat(Stream.ofNullable(latest), Stream.of(record));
+            if (needsValue && record.equals(choose(both, Map.of()).latest())) {
+                latest = record;
+                latestChunk = chunk;
+            }
+        }
+
+        private KeyLookup choose(
+                Stream<TableRecord> records, Map<TopicPartition, TablePart> parts) {
+            return key.choose(
+                    new KeyLookup(
+                            records.sorted(TableRecord.BY_TIME.reversed()).toList(),
+                            parts,
+                            latestChunk));
         }
 
         private CompletableFuture<CallResult<KeyLookup>> onRead(
@@ -228,13 +265,8 @@ public final class TableReader implements StoredKeys {
             // Fetches name the topic, which may have been recreated meanwhile.
             if (found.stream().allMatch(Found::isExpected)
                     && topicId.equals(tables.topicId(topic))) {
-                List<TableRecord> records =
-                        found.stream()
-                                .flatMap(each -> Stream.ofNullable(each.record()))
-                                .sorted(TableRecord.BY_TIME.reversed())
-                                .toList();
-                return CompletableFuture.completedFuture(
-                        CallResult.of(key.choose(new KeyLookup(records, parts))));
+                var records = found.stream().flatMap(each -> Stream.ofNullable(each.record()));
+                return CompletableFuture.completedFuture(CallResult.of(choose(records, parts)));
             }
             // Compaction has removed a record that has since been replaced, or the log has lost
             // records that the table has.
@@ -276,31 +308,35 @@ public final class TableReader implements StoredKeys {
     private record Found(@Nullable TableRecord record, boolean isExpected) {}
 
     /** Reads sequentially, because a key rarely has more than one location. */
-    private CompletableFuture<CallResult<List<Found>>> readAll(List<Location> locations) {
+    private CompletableFuture<CallResult<List<Found>>> readAll(
+            List<Location> locations, BiConsumer<TableRecord, FetchedChunk> onRecord) {
         CompletableFuture<CallResult<List<Found>>> all =
                 CompletableFuture.completedFuture(CallResult.of(List.of()));
         for (Location location : locations) {
-            all = all.thenCompose(before -> before.thenRequest(found -> readNext(found, location)));
+            all =
+                    all.thenCompose(before ->
+                            before.thenRequest(found -> readNext(found, location, onRecord)));
         }
         return all;
     }
 
     private CompletableFuture<CallResult<List<Found>>> readNext(
-            List<Found> before, Location location) {
+            List<Found> before, Location location, BiConsumer<TableRecord, FetchedChunk> onRecord) {
         return new ReadCursor(reader, location.partition(), location.offset())
                 .readStored(FETCH_BYTES, DOWNLOAD_MS)
                 .thenApplyAsync(
                         read ->
-                                found(location, read)
+                                found(location, read, onRecord)
                                         .map(next ->
                                                 Stream.concat(before.stream(), Stream.of(next))
                                                         .toList()),
                         scheduler);
     }
 
-    private CallResult<Found> found(Location location, Read read) {
+    private CallResult<Found> found(
+            Location location, Read read, BiConsumer<TableRecord, FetchedChunk> onRecord) {
         return switch (read) {
-            case Read.Records records -> read(location, records);
+            case Read.Records records -> read(location, records, onRecord);
             case Read.CaughtUp _ -> CallResult.of(new Found(null, false));
             // Retention has deleted it, as with cleanup.policy=compact,delete.
             case Read.OutOfRange _ -> CallResult.of(new Found(null, true));
@@ -308,7 +344,10 @@ public final class TableReader implements StoredKeys {
         };
     }
 
-    private CallResult<Found> read(Location location, Read.Records records) {
+    private CallResult<Found> read(
+            Location location,
+            Read.Records records,
+            BiConsumer<TableRecord, FetchedChunk> onRecord) {
         try {
             FetchedChunk chunk = FetchedChunk.of(records, schemas);
             TableRecord[] found = {null};
@@ -326,8 +365,8 @@ public final class TableReader implements StoredKeys {
                                     Objects.requireNonNull(copy(record.key())),
                                     copy(LastHeader.of(record, SchemaHeader.nameBytes(true))),
                                     location.key(),
-                                    record.timestamp(),
-                                    chunk);
+                                    record.timestamp());
+                    onRecord.accept(found[0], chunk);
                 }
             });
             return CallResult.of(new Found(found[0], found[0] != null));

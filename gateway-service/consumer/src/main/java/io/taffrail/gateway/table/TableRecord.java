@@ -2,7 +2,6 @@ package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.schema.StoredKeys.StoredKey;
-import io.taffrail.gateway.stream.FetchedChunk;
 import java.util.Comparator;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param key the stored key
  * @param keyHeader the header with the key's schema id, or null
  * @param candidate the form of the key with which the record was found
- * @param chunk starts with the record
  */
 public record TableRecord(
         UUID topicId,
@@ -22,8 +20,7 @@ public record TableRecord(
         byte[] key,
         byte @Nullable [] keyHeader,
         byte[] candidate,
-        long timestampMs,
-        FetchedChunk chunk) {
+        long timestampMs) {
 
     static final Comparator<TableRecord> BY_TIME =
             Comparator.comparingLong(TableRecord::timestampMs)

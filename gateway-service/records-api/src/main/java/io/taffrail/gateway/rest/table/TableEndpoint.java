@@ -19,6 +19,7 @@ import io.taffrail.gateway.rest.read.SearchEndpoint;
 import io.taffrail.gateway.rest.read.SubscribeQuery;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.Encoding;
+import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.table.KeyLookup;
@@ -31,6 +32,7 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 
 /**
@@ -88,9 +90,9 @@ public final class TableEndpoint {
         }
         LongFunction<CallResult<KeyLookup>> find =
                 room ->
-                        key.find(
-                                reader.of(SubscribeQuery.isolation(call)).withRoom(room),
-                                partitions);
+                        reader.of(SubscribeQuery.isolation(call))
+                                .findWithValue(partitions, key.stored(), room)
+                                .join();
         // Off-heap, because the client may not read it.
         try (HeldBytes body = memory.hold()) {
             long missingBytes = hold(call, topic, keyText, key, find, body, false);
@@ -122,18 +124,19 @@ public final class TableEndpoint {
         Encoding encoding = SubscribeQuery.encoding(call, Framing.LINE);
         try (ReservedMemory heap = memory.reading().takeInProgress(FETCH_BYTES);
                 var large = new LargeBatchMemory().releasing(heap::close)) {
-            TableRecord latest =
-                    orProblem(large.fetch(find, TableEndpoint::fetchedBytes, _ -> {})).latest();
+            KeyLookup found = orProblem(large.fetch(find, TableEndpoint::fetchedBytes, _ -> {}));
+            TableRecord latest = found.latest();
             if (latest == null) {
                 throw new ProblemException(key.notFound(topic));
             }
-            heap.adjust(HEAP_PER_FETCHED_BYTE * (long) latest.chunk().weightBytes());
+            FetchedChunk chunk = Objects.requireNonNull(found.chunk());
+            heap.adjust(HEAP_PER_FETCHED_BYTE * (long) chunk.weightBytes());
             String tag = call.accepts(BYTES) ? latest.tag().ofValue() : latest.tag().ofRecord();
             if (!conditions.isMatch(latest.tag())) {
                 throw conditions.failure(call, keyText, tag);
             }
             boolean isModified = !conditions.isListedInNoneMatch(latest.tag(), tag);
-            ByteBuffer body = isModified ? body(call, latest, encoding) : ByteBuffer.allocate(0);
+            ByteBuffer body = isModified ? body(call, chunk, encoding) : ByteBuffer.allocate(0);
             if (body.limit() > HeldBytes.FIRST_BYTES
                     && !isReserved
                     && !held.tryReserve(body.limit())) {
@@ -155,16 +158,16 @@ public final class TableEndpoint {
     }
 
     private static long fetchedBytes(KeyLookup lookup) {
-        return lookup.latest() instanceof TableRecord record ? record.chunk().fetchedBytes() : 0;
+        return lookup.chunk() instanceof FetchedChunk chunk ? chunk.fetchedBytes() : 0;
     }
 
-    private static ByteBuffer body(HttpCall call, TableRecord record, Encoding encoding)
+    private static ByteBuffer body(HttpCall call, FetchedChunk chunk, Encoding encoding)
             throws CorruptBatchException {
         if (call.accepts(BYTES)) {
-            return ByteBuffer.wrap(value(record));
+            return ByteBuffer.wrap(value(chunk));
         }
         var out = new JsonBytes(1024);
-        record.chunk().encode(encoding, 0, 1, out, () -> {});
+        chunk.encode(encoding, 0, 1, out, () -> {});
         return ByteBuffer.wrap(out.array(), 0, out.size());
     }
 
@@ -187,16 +190,15 @@ public final class TableEndpoint {
         call.response().setHeader("Kafka-Offset", Long.toString(offset));
     }
 
-    private static byte[] value(TableRecord record) throws CorruptBatchException {
+    private static byte[] value(FetchedChunk chunk) throws CorruptBatchException {
         byte[][] value = {{}};
-        record.chunk()
-                .walk((index, each) -> {
-                    ByteBuffer bytes = index == 0 ? each.value() : null;
-                    if (bytes != null) {
-                        value[0] = new byte[bytes.remaining()];
-                        bytes.get(bytes.position(), value[0]);
-                    }
-                });
+        chunk.walk((index, each) -> {
+            ByteBuffer bytes = index == 0 ? each.value() : null;
+            if (bytes != null) {
+                value[0] = new byte[bytes.remaining()];
+                bytes.get(bytes.position(), value[0]);
+            }
+        });
         return value[0];
     }
 }
