@@ -15,8 +15,11 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.h2.Driver;
 import org.h2.api.ErrorCode;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVStoreException;
+import org.h2.mvstore.tx.Transaction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,6 +89,17 @@ final class DatabaseFile extends SimpleDriverDataSource {
     @Override
     public void setLoginTimeout(int seconds) {
         loginTimeoutS = seconds;
+    }
+
+    /**
+     * H2 2.5.252 does not finish a commit that a crash has interrupted, and the next write of one
+     * of its rows then spins forever. No other thread may be writing.
+     */
+    static boolean hasInterruptedCommit(Connection connection) throws SQLException {
+        var session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
+        return session.getDatabase().getStore().getTransactionStore().getOpenTransactions().stream()
+                .anyMatch(each ->
+                        each.getStatus() == Transaction.STATUS_COMMITTED && each.hasChanges());
     }
 
     void report(SQLException failure) {

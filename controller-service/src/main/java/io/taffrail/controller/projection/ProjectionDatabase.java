@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -115,6 +116,13 @@ public final class ProjectionDatabase {
 
     private static void prepare(HikariDataSource source) {
         var jdbc = new JdbcTemplate(source);
+        ConnectionCallback<Boolean> isInterrupted = DatabaseFile::hasInterruptedCommit;
+        if (source.getDataSource() instanceof DatabaseFile file
+                && Boolean.TRUE.equals(jdbc.execute(isInterrupted))) {
+            var damage = new IllegalStateException("a crash interrupted a commit");
+            file.markDamaged(damage);
+            throw damage;
+        }
         if (layout(jdbc) != LAYOUT) {
             jdbc.execute("drop table if exists " + String.join(", ", TABLES));
             new ResourceDatabasePopulator(

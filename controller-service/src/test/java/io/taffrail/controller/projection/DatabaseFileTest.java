@@ -18,6 +18,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.tx.TransactionStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +97,41 @@ class DatabaseFileTest {
             assertThat(names(source)).hasSize(log.image().topics().size());
             assertThat(kinds(source)).containsOnly("HISTORY_GAP");
             assertThat(directory).isDirectoryContaining("glob:**.damaged");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void writesContinueAfterACrashInATransaction(boolean isCommitting) throws Exception {
+        String url = VersionedFile.prepare(directory);
+        try (var source = open(url);
+                var connection = source.getDataSource().getConnection();
+                var statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute("update projection_position set applied_index = applied_index");
+            var session = (SessionLocal) ((JdbcConnection) connection).getSession();
+            var store = session.getDatabase().getStore();
+            if (isCommitting) {
+                // The first step of a commit.
+                var mark =
+                        TransactionStore.class.getDeclaredMethod(
+                                "markUndoLogAsCommitted", int.class, long.class);
+                mark.setAccessible(true);
+                mark.invoke(store.getTransactionStore(), session.getTransaction().getId(), 1L);
+            }
+            store.getMvStore().commit();
+            statement.execute("shutdown immediately");
+        }
+
+        try (var source = open(url);
+                var tailer = follow(source)) {
+            create("after");
+            tailer.onSnapshot(log.image());
+            assertThat(tailer.awaitCaughtUp(60_000)).isTrue();
+            assertThat(names(source)).hasSize(TOPICS + 1);
+            assertThat(kinds(source).contains("TOPIC_CREATED"))
+                    .as("the history is kept")
+                    .isEqualTo(!isCommitting);
         }
     }
 
