@@ -6,6 +6,7 @@ import io.taffrail.kernel.disk.ReadableFile;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.wire.BatchLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -17,6 +18,9 @@ final class BatchCursor {
     private static final int SLICE_BYTES = 1 << 20;
     private static final int WINDOW_BYTES = 16 << 10;
     private static final int SMALL_BATCH_BYTES = 2 << 10;
+
+    /** A batch is read whole, so the loops take turns for large ones. */
+    private static final Object LARGE_BATCH_LOCK = new Object();
 
     final BatchHeader header = new BatchHeader();
 
@@ -118,6 +122,16 @@ final class BatchCursor {
     }
 
     void forEachRecord(Visitor visitor) throws IOException {
+        if (header.sizeInBytes() <= BatchLimit.ORDINARY_BYTES_MAX) {
+            visitAll(visitor);
+            return;
+        }
+        synchronized (LARGE_BATCH_LOCK) {
+            visitAll(visitor);
+        }
+    }
+
+    private void visitAll(Visitor visitor) throws IOException {
         // The batch passed the limits of its topic when it was appended.
         try (var reader = new BatchReader(Integer.MAX_VALUE, Long.MAX_VALUE)) {
             reader.open(region().read(), 0);

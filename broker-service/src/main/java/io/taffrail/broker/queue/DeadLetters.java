@@ -21,13 +21,14 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.DeadLetter;
 import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
+import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.QueueResult;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,11 @@ final class DeadLetters {
     private static final int RECORDS_MAX = 500;
     private static final int BATCH_BYTES_MAX = 256 << 10;
     private static final long RETRY_MS = 500;
+
+    /** From this total of all queues, no further batch with copies is begun. */
+    private static final long BROKER_BYTES_MAX = 8 << 20;
+
+    private static final long MEMORY_POLL_MS = 100;
 
     private final Queues queues;
     private final Queue queue;
@@ -122,7 +128,7 @@ final class DeadLetters {
         }
         var to = new Destination(topic.id(), queue.key.partition() % topic.partitions().size());
         if (producer.canWrite(to, due)) {
-            send(topic, to, producer.unconfirmed().isEmpty() ? due : producer.unconfirmed());
+            sendIfRoom(topic, to, producer.unconfirmed().isEmpty() ? due : producer.unconfirmed());
         } else {
             requestProducerId(to);
         }
@@ -145,9 +151,28 @@ final class DeadLetters {
                                 queue.partition.loop()::execute);
     }
 
-    private void send(TopicImage topic, Destination to, List<Archiving> due) {
-        int recordsMin = Math.max(1, producer.unconfirmed().size());
+    /** A batch counts with its largest permitted size until it is built. */
+    private void sendIfRoom(TopicImage topic, Destination to, List<Archiving> due) {
         int bytesMax = queues.configs().topicInt(topic.name(), TopicConfigs.MAX_MESSAGE_BYTES);
+        if (!queue.state().settings().copiesRecords()) {
+            send(topic, to, due, bytesMax);
+            return;
+        }
+        AtomicLong total = queues.deadLetterBytes;
+        if (total.getAndUpdate(now -> now < BROKER_BYTES_MAX ? now + bytesMax : now)
+                >= BROKER_BYTES_MAX) {
+            resume(MEMORY_POLL_MS);
+            return;
+        }
+        try {
+            send(topic, to, due, bytesMax);
+        } finally {
+            total.addAndGet(-bytesMax);
+        }
+    }
+
+    private void send(TopicImage topic, Destination to, List<Archiving> due, int bytesMax) {
+        int recordsMin = Math.max(1, producer.unconfirmed().size());
         var batch = new BatchWriter(Compression.NONE, Math.min(bytesMax, BATCH_BYTES_MAX));
         var loaded = new CompletableFuture<Void>();
         try {
@@ -174,12 +199,17 @@ final class DeadLetters {
             return;
         }
         List<Archiving> written = due.subList(0, batch.recordCount());
-        var _ =
+        int bytes = batch.sizeInBytes();
+        var response =
                 queues.ports
                         .producer()
-                        .append(topic, to.partition(), producer.seal(batch, written))
-                        .thenAccept(error ->
-                                queue.partition.loop().execute(() -> onResponse(written, error)));
+                        .append(topic, to.partition(), producer.seal(batch, written));
+        queues.deadLetterBytes.addAndGet(bytes);
+        var _ =
+                response.thenAccept(error -> {
+                    queues.deadLetterBytes.addAndGet(-bytes);
+                    queue.partition.loop().execute(() -> onResponse(written, error));
+                });
     }
 
     private void onResponse(List<Archiving> written, Optional<Rejection> error) {
@@ -220,11 +250,8 @@ final class DeadLetters {
                 });
             }
             if (!isFound[0]) {
-                append(
-                        batch,
-                        null,
-                        null,
-                        headers(next, copies ? " (not copied: the record was deleted)" : ""));
+                appendWithoutCopy(
+                        batch, next, copies ? " (not copied: the record was deleted)" : "");
             }
             if (batch.recordCount() == before) {
                 return;
@@ -236,34 +263,19 @@ final class DeadLetters {
             throws CorruptBatchException {
         List<RecordHeader> headers = PackedHeaders.of(record);
         headers.addAll(headers(letter, ""));
-        byte[] key = bytes(record.key());
-        byte[] value = bytes(record.value());
-        if (BatchWriter.sizeOfSingle(key, value, headers) <= bytesMax) {
-            append(batch, key, value, headers);
+        long bytes = BatchWriter.sizeOfSingle(record.keyLength(), record.valueLength(), headers);
+        if (bytes > bytesMax) {
+            appendWithoutCopy(batch, letter, " (not copied: the record exceeds max.message.bytes)");
+        } else if (bytes > BatchLimit.PROCESS_BYTES_MAX) {
+            appendWithoutCopy(
+                    batch, letter, " (not copied: the record exceeds an eighth of the heap)");
         } else {
-            append(
-                    batch,
-                    null,
-                    null,
-                    headers(letter, " (not copied: the record exceeds max.message.bytes)"));
+            batch.append(queues.ports.clock().nowMs(), record.key(), record.value(), headers);
         }
     }
 
-    private void append(
-            BatchWriter batch,
-            byte @Nullable [] key,
-            byte @Nullable [] value,
-            List<RecordHeader> headers) {
-        batch.append(queues.ports.clock().nowMs(), key, value, headers);
-    }
-
-    private static byte @Nullable [] bytes(@Nullable ByteBuffer buffer) {
-        if (buffer == null) {
-            return null;
-        }
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.get(bytes);
-        return bytes;
+    private void appendWithoutCopy(BatchWriter batch, Archiving letter, String note) {
+        batch.append(queues.ports.clock().nowMs(), (byte[]) null, null, headers(letter, note));
     }
 
     private List<RecordHeader> headers(Archiving letter, String note) {

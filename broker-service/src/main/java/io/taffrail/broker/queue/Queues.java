@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -55,6 +56,9 @@ public final class Queues {
     // Each entry belongs to its partition's loop.
     final Map<QueueKey, Queue> open = new ConcurrentHashMap<>();
     final Map<QueueKey, QueueStateLoad> loads = new ConcurrentHashMap<>();
+
+    /** The dead letters that all queues are building or sending. */
+    final AtomicLong deadLetterBytes = new AtomicLong();
 
     /** For each group and topic that has needed object storage. */
     private final Map<QueueKey, DownloadTurns<QueueKey>> downloads = new ConcurrentHashMap<>();

@@ -225,7 +225,7 @@ public final class ScheduleSimulation {
         if (owner == null) {
             return null;
         }
-        var page = owner.schedules.list(TOPIC, Entry.before(Entry.State.FAILED), 1_000);
+        var page = owner.schedules.list(TOPIC, Entry.before(Entry.State.FAILED), 1_000, 0);
         cluster.await(() -> "a listing", page::isDone);
         return page.join() instanceof CallResult.Success<Schedules.Page>(var given)
                 ? given.records()

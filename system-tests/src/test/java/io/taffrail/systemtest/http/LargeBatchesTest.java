@@ -15,9 +15,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -42,6 +44,7 @@ class LargeBatchesTest {
     private static final int BATCH_BYTES_MAX = 64 << 20;
     private static final String TOPIC = "videos";
     private static final String RECEIVE = "queues/workers/receive?limit=1&lock=10m";
+    private static final Pattern RECEIPT = Pattern.compile("\"receipt\":(\"[^\"]+\")");
     private static final String REMEDY = "increase its TAFFRAIL_HEAP";
 
     private final HttpClient http =
@@ -85,6 +88,8 @@ class LargeBatchesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("load")
     void manyReadersOfTheLargestBatchesAreServed(@TempDir Path directory) throws Exception {
         try (http;
                 var node = new NodeProcess(directory)) {
@@ -174,6 +179,131 @@ class LargeBatchesTest {
         }
     }
 
+    @Test
+    @Tag("swarm")
+    @Tag("load")
+    void largeRecordsThatAreDueTogetherAreDelivered(@TempDir Path directory) throws Exception {
+        try (http;
+                var node = new NodeProcess(directory)) {
+            node.start();
+            List<String> topics = List.of("a", "b", "c", "d");
+            for (String topic : topics) {
+                create(node, topic, 1, Map.of());
+                assertThat(
+                                Program.shell(
+                                                "curl -s -o /dev/null -w %%{http_code} -H 'Deliver-After: 1d' -d x %s/topics/%s/records"
+                                                        .formatted(node.httpUrl(), topic))
+                                        .output())
+                        .isEqualTo("202");
+            }
+            schedule(
+                    node, "a", "later", System.currentTimeMillis() + Duration.ofDays(2).toMillis());
+            var reads =
+                    Stream.of(
+                                    "a/scheduled/later",
+                                    "a/scheduled/later",
+                                    "a/scheduled/later",
+                                    "a/scheduled")
+                            .map(path -> http.sendAsync(get(node, path), BodyHandlers.discarding()))
+                            .toList();
+            assertThat(reads).extracting(each -> each.join().statusCode()).containsOnly(200);
+
+            long dueMs = System.currentTimeMillis() + 8_000;
+            for (String topic : topics) {
+                schedule(node, topic, "soon", dueMs);
+            }
+
+            for (String topic : topics) {
+                await().atMost(Duration.ofSeconds(90))
+                        .pollInterval(Duration.ofMillis(500))
+                        .untilAsserted(() ->
+                                assertThat(
+                                                http.send(
+                                                                get(
+                                                                        node,
+                                                                        topic
+                                                                                + "/partitions/0/records/0"),
+                                                                BodyHandlers.discarding())
+                                                        .statusCode())
+                                        .isEqualTo(200));
+            }
+        }
+    }
+
+    @Test
+    @Tag("swarm")
+    @Tag("load")
+    void theCopiesOfManyLargeDeadLettersAreWritten(@TempDir Path directory) throws Exception {
+        try (http;
+                var node = new NodeProcess(directory)) {
+            node.start();
+            int count = 12;
+            write(
+                    node,
+                    IntStream.range(0, count)
+                            .mapToObj(
+                                    each -> record(each, "x".repeat(FITTING_BYTES).getBytes(UTF_8)))
+                            .toList());
+            create(node, "dlq.videos", 1, Map.of("errors.deadletterqueue.group.enable", "true"));
+            queue(
+                    node,
+                    "PUT",
+                    "",
+                    "{\"configs\":{\"errors.deadletterqueue.topic.name\":\"dlq.videos\"}}");
+            List<String> receipts = new ArrayList<>();
+            await().atMost(Duration.ofSeconds(120))
+                    .until(() -> {
+                        RECEIPT.matcher(receive(node, ""))
+                                .results()
+                                .forEach(each -> receipts.add(each.group(1)));
+                        return receipts.size() == count;
+                    });
+
+            queue(node, "POST", "/reject", "{\"receipts\":[" + String.join(",", receipts) + "]}");
+
+            HttpRequest last = get(node, "dlq.videos/partitions/0/records/" + (count - 1));
+            await().atMost(Duration.ofSeconds(120))
+                    .pollInterval(Duration.ofMillis(500))
+                    .untilAsserted(() ->
+                            assertThat(http.send(last, BodyHandlers.ofString()).body().length())
+                                    .isGreaterThan(FITTING_BYTES));
+            assertThat(queue(node, "POST", "/redrive", "{}")).contains("\"redriven\":" + count);
+        }
+    }
+
+    private static void schedule(NodeProcess node, String topic, String id, long dueMs)
+            throws Exception {
+        var record =
+                new ProducerRecord<>(
+                        "__scheduled." + topic,
+                        0,
+                        id.getBytes(UTF_8),
+                        "x".repeat(FITTING_BYTES).getBytes(UTF_8));
+        record.headers().add("deliver-at", Long.toString(dueMs).getBytes(UTF_8));
+        produce(node, List.of(record));
+    }
+
+    private String queue(NodeProcess node, String method, String action, String json)
+            throws Exception {
+        var response =
+                http.send(
+                        HttpRequest.newBuilder(
+                                        URI.create(
+                                                node.httpUrl()
+                                                        + "/topics/videos/queues/workers"
+                                                        + action))
+                                .header("Content-Type", "application/json")
+                                .method(method, BodyPublishers.ofString(json))
+                                .build(),
+                        BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
+        return response.body();
+    }
+
+    private static HttpRequest get(NodeProcess node, String path) {
+        return HttpRequest.newBuilder(URI.create(node.httpUrl() + "/topics/" + path)).build();
+    }
+
     private String receive(NodeProcess node, String parameters) {
         return send(node, "POST", RECEIVE + "&wait=20s" + parameters).join().body();
     }
@@ -232,26 +362,38 @@ class LargeBatchesTest {
             throws Exception {
         int partitions =
                 records.stream().mapToInt(ProducerRecord::partition).max().orElseThrow() + 1;
+        create(
+                node,
+                TOPIC,
+                partitions,
+                Map.of("cleanup.policy", records.getFirst().key() == null ? "delete" : "compact"));
+        produce(node, records);
+    }
+
+    private static void create(
+            NodeProcess node, String topic, int partitions, Map<String, String> settings)
+            throws Exception {
+        var configs = new HashMap<>(settings);
+        configs.put("max.message.bytes", "" + BATCH_BYTES_MAX);
+        try (var admin =
+                Admin.create(
+                        Map.<String, Object>of("bootstrap.servers", node.bootstrapServers()))) {
+            admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1).configs(configs)))
+                    .all()
+                    .get();
+        }
+    }
+
+    private static void produce(NodeProcess node, List<ProducerRecord<byte[], byte[]>> records)
+            throws Exception {
         Map<String, Object> settings =
                 Map.of(
                         "bootstrap.servers", node.bootstrapServers(),
                         "max.request.size", BATCH_BYTES_MAX,
                         "buffer.memory", BATCH_BYTES_MAX);
-        try (var admin = Admin.create(settings);
-                var producer =
-                        new KafkaProducer<>(
-                                settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            var topic =
-                    new NewTopic(TOPIC, partitions, (short) 1)
-                            .configs(
-                                    Map.of(
-                                            "max.message.bytes",
-                                            "" + BATCH_BYTES_MAX,
-                                            "cleanup.policy",
-                                            records.getFirst().key() == null
-                                                    ? "delete"
-                                                    : "compact"));
-            admin.createTopics(List.of(topic)).all().get();
+        try (var producer =
+                new KafkaProducer<>(
+                        settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             for (var record : records) {
                 producer.send(record).get();
             }

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BatchWriter {
 
+    /** A larger record fills its buffer exactly, and a copy would double its memory. */
+    private static final int COPIED_BYTES_MAX = 2 << 20;
+
     private final Compression compression;
     private final int batchBytesMax;
 
@@ -177,6 +180,11 @@ public final class BatchWriter {
 
     private ByteBuffer copy() {
         buffer.flip();
+        if (buffer.limit() == buffer.capacity() && buffer.limit() > COPIED_BYTES_MAX) {
+            ByteBuffer full = buffer;
+            buffer = ByteBuffer.allocate(BatchHeader.SIZE_BYTES);
+            return full;
+        }
         return ByteBuffer.allocate(buffer.limit()).put(buffer).flip();
     }
 
@@ -217,7 +225,12 @@ public final class BatchWriter {
     /** The size of an uncompressed batch with only this record. */
     public static long sizeOfSingle(
             byte @Nullable [] key, byte @Nullable [] value, List<RecordHeader> headers) {
-        long bodyBytes = sizeWithoutHeaders(0, 0, length(key), length(value), headers.size());
+        return sizeOfSingle(length(key), length(value), headers);
+    }
+
+    /** The same from lengths, which are -1 for null. */
+    public static long sizeOfSingle(int keyLength, int valueLength, List<RecordHeader> headers) {
+        long bodyBytes = sizeWithoutHeaders(0, 0, keyLength, valueLength, headers.size());
         for (RecordHeader header : headers) {
             bodyBytes +=
                     sizeOfBytes(header.key().getBytes(StandardCharsets.UTF_8).length)

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.clusterclient;
 
-import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -25,9 +24,9 @@ public interface QueueSession {
      */
     CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs, long roomBytes);
 
-    /** For a caller that reserves no memory. */
+    /** Without memory for a large batch. */
     default CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs) {
-        return receive(recordsMax, bytesMax, lockMs, BatchLimit.PROCESS_BYTES_MAX);
+        return receive(recordsMax, bytesMax, lockMs, 0);
     }
 
     /** What the leaders last reported. */

@@ -5,6 +5,7 @@ import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.kernel.memory.PoolUsage;
 import io.taffrail.protocol.wire.BatchLimit;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -88,7 +89,7 @@ public final class LargeBatchMemory implements AutoCloseable {
             }
             if (!tryReserve(neededBytes)) {
                 beforeWait.run();
-                reserved = awaitRoom();
+                reserved = awaitRoom(neededBytes);
             }
         }
     }
@@ -110,24 +111,40 @@ public final class LargeBatchMemory implements AutoCloseable {
         return result;
     }
 
+    /**
+     * Reserves memory for a reader that cannot block, until this is closed.
+     *
+     * @param owner runs the task if it has to wait. This must not be used meanwhile
+     */
+    public void whenReserved(long bytes, Executor owner, Runnable task) {
+        if (tryReserve(bytes)) {
+            task.run();
+            return;
+        }
+        Thread.startVirtualThread(() -> {
+            reserved = awaitRoom(bytes);
+            owner.execute(task);
+        });
+    }
+
     private boolean tryReserve(long bytes) {
         if (reservedBytes() < bytes) {
             close();
             reserved = budget.tryTake(bytes);
         }
-        return reserved != null;
+        return reservedBytes() >= bytes;
     }
 
-    private long reservedBytes() {
+    public long reservedBytes() {
         return reserved == null ? 0 : reserved.bytes();
     }
 
     /** Like the fetch itself, the wait is not interrupted. */
-    private ReservedMemory awaitRoom() {
+    private ReservedMemory awaitRoom(long bytes) {
         try {
-            return budget.takeInProgress(neededBytes);
+            return budget.takeInProgress(bytes);
         } catch (InterruptedException e) {
-            ReservedMemory room = awaitRoom();
+            ReservedMemory room = awaitRoom(bytes);
             Thread.currentThread().interrupt();
             return room;
         }

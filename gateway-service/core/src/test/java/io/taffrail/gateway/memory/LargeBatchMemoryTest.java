@@ -70,6 +70,19 @@ class LargeBatchMemoryTest {
     }
 
     @Test
+    void aReaderThatCannotBlockKeepsItsPlaceInTheQueue() {
+        fetch(first, 20 * MB);
+        var begun = new CompletableFuture<Long>();
+
+        second.whenReserved(15 * MB, Runnable::run, () -> begun.complete(second.reservedBytes()));
+        await().until(() -> budget.waitingCount() == 1);
+        assertThat(begun).isNotDone();
+        first.close();
+
+        assertThat(begun.join()).isEqualTo(15 * MB);
+    }
+
+    @Test
     void aLoneReaderAndOrdinaryBatchesNeverWait() {
         fetch(first, 100 * MB);
         fetch(first, 100 * MB);

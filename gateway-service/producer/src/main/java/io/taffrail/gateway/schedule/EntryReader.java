@@ -13,6 +13,7 @@ import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.records.ScheduledRecord;
+import io.taffrail.protocol.wire.BatchLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -43,6 +44,7 @@ final class EntryReader {
     private final TopicPartition partition;
     private final List<Entry> entries;
     private final Cache cache;
+    private final BatchLimit room;
     private final Consumer<CallResult<Result>> onEnd;
 
     /** Indexes of the entries, in the order of their offsets. */
@@ -66,16 +68,33 @@ final class EntryReader {
     record Sized(Loaded loaded, int bytes) {
         static Sized of(Entry entry, BatchReader stored) throws CorruptBatchException {
             int bytes = stored.length() + RECORD_OVERHEAD_BYTES;
+            if (neverFits(stored)) {
+                return new Sized(
+                        undeliverable(
+                                entry,
+                                stored,
+                                "has %d bytes, but the gateway's heap permits %d: increase its TAFFRAIL_HEAP"
+                                        .formatted(stored.length(), BatchLimit.PROCESS_BYTES_MAX)),
+                        bytes);
+            }
             try {
                 ScheduledRecord record = ScheduledRecord.read(stored);
                 return new Sized(new Loaded(entry, record.id(), record, null), bytes);
             } catch (ScheduledRecord.Invalid e) {
-                byte[] id = new byte[stored.keyLength()];
-                stored.window().get(stored.keyPosition(), id);
-                return new Sized(
-                        new Loaded(entry, id, null, "the record " + e.getMessage()), bytes);
+                return new Sized(undeliverable(entry, stored, e.getMessage()), bytes);
             }
         }
+
+        private static Loaded undeliverable(Entry entry, BatchReader stored, @Nullable String why) {
+            byte[] id = new byte[stored.keyLength()];
+            stored.window().get(stored.keyPosition(), id);
+            return new Loaded(entry, id, null, "the record " + why);
+        }
+    }
+
+    /** A small compressed batch can have such a record. It must not stop the others. */
+    private static boolean neverFits(BatchReader record) {
+        return record.length() > BatchLimit.PROCESS_BYTES_MAX;
     }
 
     /** Receives the other records of the batches that are read, and can spare a later read. */
@@ -91,8 +110,10 @@ final class EntryReader {
             TopicPartition partition,
             List<Entry> entries,
             Cache cache,
+            long reservedBytes,
             Consumer<CallResult<Result>> onEnd) {
-        this.reader = reader;
+        this.reader = reader.withRoom(reservedBytes);
+        this.room = BatchLimit.withRoom(reservedBytes);
         this.loop = loop;
         this.partition = partition;
         this.entries = entries;
@@ -109,16 +130,29 @@ final class EntryReader {
         this.limit = entries.size();
     }
 
-    /** Reads at least the first entry. Fails with OFFSET_OUT_OF_RANGE if the log has changed. */
+    /**
+     * Reads at least the first entry. Fails with OFFSET_OUT_OF_RANGE if the log has changed.
+     *
+     * @param reservedBytes see {@link PartitionReader#withRoom}; it also limits a decompressed
+     *     record
+     */
     static void read(
             PartitionReader reader,
             Loop loop,
             TopicPartition partition,
             List<Entry> entries,
             Cache cache,
+            long reservedBytes,
             Consumer<CallResult<Result>> onEnd) {
         // The index has only committed offsets.
-        new EntryReader(reader.of(Isolation.UNCOMMITTED), loop, partition, entries, cache, onEnd)
+        new EntryReader(
+                        reader.of(Isolation.UNCOMMITTED),
+                        loop,
+                        partition,
+                        entries,
+                        cache,
+                        reservedBytes,
+                        onEnd)
                 .fetch();
     }
 
@@ -179,6 +213,7 @@ final class EntryReader {
 
     private @Nullable Rejection take(Read.Records records) {
         boolean[] isSameLog = {true};
+        @Nullable Rejection[] tooLarge = {null};
         try {
             records.forEach(record -> {
                 Entry entry = skipTo(record.offset());
@@ -187,14 +222,18 @@ final class EntryReader {
                             record.hasKey()
                                     && KeyHash.of(record).equals(entry.key())
                                     && Math.max(0, ScheduledRecord.dueMs(record)) == entry.dueMs();
-                    if (isSameLog[0]) {
+                    tooLarge[0] =
+                            neverFits(record)
+                                    ? null
+                                    : room.rejection(record.offset(), record.length());
+                    if (isSameLog[0] && tooLarge[0] == null) {
                         cache.take(entry);
                         keep(Sized.of(entry, record));
                     }
                 } else {
                     cache.offer(record);
                 }
-                return isSameLog[0];
+                return isSameLog[0] && tooLarge[0] == null;
             });
         } catch (CorruptBatchException e) {
             return Read.corrupt(e);
@@ -204,8 +243,10 @@ final class EntryReader {
                     ErrorCode.OFFSET_OUT_OF_RANGE,
                     "the log of " + partition + " has lost records, and is read again: retry");
         }
-        skipTo(records.nextOffset());
-        return null;
+        if (tooLarge[0] == null) {
+            skipTo(records.nextOffset());
+        }
+        return tooLarge[0];
     }
 
     /** The log has no record for the remaining entries before the offset. */

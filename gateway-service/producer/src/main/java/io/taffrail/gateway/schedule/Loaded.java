@@ -1,5 +1,6 @@
 package io.taffrail.gateway.schedule;
 
+import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.ScheduledRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -10,4 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param error why it cannot be delivered, as far as that is known
  */
 public record Loaded(
-        Entry entry, byte[] id, @Nullable ScheduledRecord record, @Nullable String error) {}
+        Entry entry, byte[] id, @Nullable ScheduledRecord record, @Nullable String error) {
+
+    public long sizeBytes() {
+        return id.length
+                + (record == null
+                        ? 0
+                        : BatchWriter.sizeOfSingle(record.key(), record.value(), record.headers()));
+    }
+}

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.schedule;
 
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.SchemaRequirements;
 import io.taffrail.gateway.schedule.Entry.State;
@@ -18,8 +19,10 @@ import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.protocol.records.ScheduledRecord;
+import io.taffrail.protocol.wire.BatchLimit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +79,10 @@ final class Releases {
     private final ClaimingProducer producer;
     private final TargetPartitions targets;
     private final Retries retries;
+    private final LargeBatchMemory largeBatch = new LargeBatchMemory();
+
+    /** What the next read of that work must reserve, because the last one met a large batch. */
+    private final Map<Work, Long> neededBytes = new EnumMap<>(Work.class);
 
     private boolean isBusy;
     private boolean isClosed;
@@ -232,7 +239,9 @@ final class Releases {
             if ((work == Work.DUE && untilDueMs <= 0)
                     || (work == Work.RETRIES && mayRelease && retries.isDue(stopwatchMs()))) {
                 isBusy = true;
-                turns.begin(() -> read(work == Work.RETRIES));
+                long bytes = Objects.requireNonNullElse(neededBytes.remove(work), 0L);
+                largeBatch.whenReserved(
+                        bytes, ports.loop()::execute, () -> turns.begin(() -> read(work, bytes)));
                 return;
             }
         }
@@ -297,8 +306,9 @@ final class Releases {
         producer.run(claim, new AtomicWrite(List.of(), Map.of()), this::endTransaction);
     }
 
-    private void read(boolean isRetry) {
+    private void read(Work work, long reservedBytes) {
         long readMs = stopwatchMs();
+        boolean isRetry = work == Work.RETRIES;
         List<Entry> entries = isClosed ? List.of() : isRetry ? retries.next(readMs) : due();
         EntryReader.read(
                 ports.reader(),
@@ -306,6 +316,7 @@ final class Releases {
                 partition,
                 entries,
                 ahead.of(schedule.id(), ports.clock().now()),
+                reservedBytes,
                 result ->
                         result.accept(
                                 read -> {
@@ -327,15 +338,22 @@ final class Releases {
                                     release(read.records(), isRetry, readMs);
                                 },
                                 why -> {
-                                    turns.end();
+                                    endTurn();
                                     if (isRetry) {
                                         retries.putBack(entries);
                                     }
                                     if (why.reason() == ErrorCode.OFFSET_OUT_OF_RANGE) {
                                         onBroken.accept(why.message());
                                     }
-                                    endStep(why);
+                                    long withheldBytes = BatchLimit.withheldBytes(why);
+                                    neededBytes.put(work, withheldBytes);
+                                    endStep(withheldBytes > 0 ? null : why);
                                 }));
+    }
+
+    private void endTurn() {
+        largeBatch.close();
+        turns.end();
     }
 
     private List<Entry> due() {
@@ -355,7 +373,7 @@ final class Releases {
         long nowMs = ports.clock().nowMs();
         List<Move> moves = route(records, nowMs);
         if (moves.isEmpty()) {
-            turns.end();
+            endTurn();
             endStep(null);
             return;
         }
@@ -376,7 +394,7 @@ final class Releases {
                 claim,
                 AtomicWrite.of(topic, moves.stream().map(Move::copy).toList()),
                 failure -> {
-                    turns.end();
+                    endTurn();
                     if (failure == null) {
                         onDelivered(moves);
                     } else if (failure.why().equals(CHANGED)) {

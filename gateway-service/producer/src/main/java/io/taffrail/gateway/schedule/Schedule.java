@@ -1,6 +1,7 @@
 package io.taffrail.gateway.schedule;
 
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.KeyMemory;
 import io.taffrail.gateway.schedule.Entry.State;
@@ -193,7 +194,11 @@ final class Schedule implements ScheduleLog.Observer {
                 "the schedule of topic %s %s: retry".formatted(topic, cause));
     }
 
-    void list(Entry after, int limit, CompletableFuture<CallResult<Schedules.Page>> result) {
+    void list(
+            Entry after,
+            int limit,
+            long reservedBytes,
+            CompletableFuture<CallResult<Schedules.Page>> result) {
         awaitMarkers(isReached -> {
             if (!isReached) {
                 result.complete(CallResult.failure(unreadable()));
@@ -204,6 +209,7 @@ final class Schedule implements ScheduleLog.Observer {
             List<Entry> page = entries.subList(0, Math.min(limit, entries.size()));
             read(
                     page,
+                    reservedBytes,
                     outcome ->
                             result.complete(
                                     outcome.map(read -> {
@@ -218,33 +224,43 @@ final class Schedule implements ScheduleLog.Observer {
         });
     }
 
-    void find(KeyHash key, CompletableFuture<CallResult<Optional<Loaded>>> result) {
+    void find(
+            KeyHash key,
+            long reservedBytes,
+            CompletableFuture<CallResult<Optional<Loaded>>> result) {
         lookUp(
                 key,
                 result,
                 entry ->
                         read(
                                 entry == null ? List.of() : List.of(entry),
+                                reservedBytes,
                                 outcome ->
                                         result.complete(
                                                 outcome.map(read ->
                                                         described(read).stream().findFirst()))));
     }
 
-    private void read(List<Entry> entries, Consumer<CallResult<EntryReader.Result>> onEnd) {
+    private void read(
+            List<Entry> entries,
+            long reservedBytes,
+            Consumer<CallResult<EntryReader.Result>> onEnd) {
         EntryReader.read(
                 ports.reader(),
                 ports.loop(),
                 new TopicPartition(schedule.name(), 0),
                 entries,
                 EntryReader.NO_CACHE,
+                reservedBytes,
                 outcome ->
                         onEnd.accept(
                                 outcome.fold(
                                         CallResult::of,
                                         why ->
                                                 CallResult.failure(
-                                                        ErrorCode.OFFSET_NOT_AVAILABLE,
+                                                        Read.isTooLarge(why)
+                                                                ? why.reason()
+                                                                : ErrorCode.OFFSET_NOT_AVAILABLE,
                                                         why.message()))));
     }
 

@@ -214,15 +214,23 @@ public final class Schedules {
         return memory.takenBytes();
     }
 
-    /** The records after a position, including all that were acknowledged before this call. */
-    public CompletableFuture<CallResult<Page>> list(String topic, Entry after, int limit) {
-        return submit(topic, (schedule, result) -> schedule.list(after, limit, result));
+    /**
+     * The records after a position, including all that were acknowledged before this call.
+     *
+     * @param reservedBytes the memory that the caller has reserved for a large batch
+     */
+    public CompletableFuture<CallResult<Page>> list(
+            String topic, Entry after, int limit, long reservedBytes) {
+        return submit(
+                topic, (schedule, result) -> schedule.list(after, limit, reservedBytes, result));
     }
 
-    public CompletableFuture<CallResult<Optional<Loaded>>> find(String topic, byte[] id) {
+    public CompletableFuture<CallResult<Optional<Loaded>>> find(
+            String topic, byte[] id, long reservedBytes) {
         return submit(
                 topic,
-                (schedule, result) -> schedule.find(KeyHash.of(ByteBuffer.wrap(id)), result));
+                (schedule, result) ->
+                        schedule.find(KeyHash.of(ByteBuffer.wrap(id)), reservedBytes, result));
     }
 
     /** True if the record is cancelled, and false if it is not pending. It may be retried. */

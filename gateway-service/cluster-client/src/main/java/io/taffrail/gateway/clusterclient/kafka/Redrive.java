@@ -14,6 +14,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.DeadLetter;
+import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCommand.Item;
@@ -26,6 +27,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,12 +90,7 @@ record Redrive(
         var progress = new Progress();
         try {
             for (int reads = 0; reads < READS_MAX && progress.examined < lettersMax; reads++) {
-                CallResult<Integer> read =
-                        session.receive(
-                                        lettersMax - progress.examined,
-                                        WorkQueue.REDRIVE_BYTES_MAX,
-                                        QueueCommand.GROUP_DEFAULT)
-                                .flatMap(received -> redrive(received, progress));
+                CallResult<Integer> read = redriveNext(session, lettersMax, progress);
                 if (reads == 0 && read instanceof CallResult.Failure<Integer>(var why)) {
                     return CallResult.failure(why);
                 }
@@ -118,6 +116,24 @@ record Redrive(
         } finally {
             var _ = session.close(WorkerSession.Step.KEEP);
         }
+    }
+
+    /** A turn can begin on a network thread, which must not block. */
+    private CallResult<Integer> redriveNext(
+            QueueSession session, int lettersMax, Progress progress) {
+        Function<BatchLimit, CallResult<Integer>> step =
+                limit ->
+                        session.receive(
+                                        lettersMax - progress.examined,
+                                        WorkQueue.REDRIVE_BYTES_MAX,
+                                        QueueCommand.GROUP_DEFAULT,
+                                        limit.roomBytes())
+                                .flatMap(received -> redrive(received, progress));
+        return LargeBatchTurns.OF_PROCESS
+                .fetch(limit ->
+                        CompletableFuture.supplyAsync(
+                                () -> step.apply(limit), Thread::startVirtualThread))
+                .join();
     }
 
     /** Returns the number of letters. */

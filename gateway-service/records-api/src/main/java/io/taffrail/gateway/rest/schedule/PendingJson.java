@@ -32,6 +32,7 @@ final class PendingJson {
     private final JsonBytes out = new JsonBytes(1024);
     private final IsoTime time = new IsoTime();
     private final RecordEncoder encoder;
+    private boolean isKept;
 
     /**
      * @throws ProblemException if the request has an unknown format
@@ -44,6 +45,12 @@ final class PendingJson {
                         call.dataFormat("value_format"),
                         Framing.LINE);
         this.encoder = new RecordEncoder(encoding, new TopicPartition(topic, 0), schemas, out);
+    }
+
+    /** From now on, the JSON stays in the returned buffer, and the caller sends it. */
+    JsonBytes keep() {
+        isKept = true;
+        return out;
     }
 
     void send(Schedules.Page page) throws IOException {
@@ -108,6 +115,9 @@ final class PendingJson {
     }
 
     private void flush() throws IOException {
+        if (isKept) {
+            return;
+        }
         call.response().setContentType("application/json");
         call.caller().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, out.size());
         call.response().getOutputStream().write(out.array(), 0, out.size());

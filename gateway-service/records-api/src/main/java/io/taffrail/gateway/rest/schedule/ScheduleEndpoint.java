@@ -13,6 +13,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.memory.LargeBatchMemory;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.schedule.Entry;
@@ -97,24 +98,34 @@ public final class ScheduleEndpoint {
         if (!hasSchedule(call, topic)) {
             json.send(new Schedules.Page(ScheduleStatus.empty(topic), List.of(), null));
         } else if (!forward(call, topic)) {
-            try (var _ = orProblem(memory.reading().take(limit == 0 ? 0 : PAGE_HEAP_BYTES))) {
-                json.send(page(topic, after, limit));
-            }
+            response(call, topic, limit == 0 ? 0 : PAGE_HEAP_BYTES)
+                    .send(large -> page(topic, after, limit, large), PendingJson::send);
         }
     }
 
-    private Schedules.Page page(String topic, Entry after, int limit) throws InterruptedException {
+    private PendingResponse response(HttpCall call, String topic, long heapBytes) {
+        return new PendingResponse(
+                call, () -> new PendingJson(call, topic, schemas), memory, heapBytes);
+    }
+
+    private Schedules.Page page(String topic, Entry after, int limit, LargeBatchMemory large) {
         // Waits for the log first, so that a schedule that is behind does not hold up the others.
-        Schedules.Page counts = atOwner(() -> schedules.list(topic, after, 0));
+        Schedules.Page counts = orProblem(atOwner(() -> schedules.list(topic, after, 0, 0)));
         if (limit == 0) {
             return counts;
         }
-        listing.acquire();
-        try {
-            return orProblem(schedules.list(topic, after, limit).join());
-        } finally {
-            listing.release();
-        }
+        return orProblem(
+                large.fetch(
+                        room -> {
+                            listing.acquireUninterruptibly();
+                            try {
+                                return schedules.list(topic, after, limit, room).join();
+                            } finally {
+                                listing.release();
+                            }
+                        },
+                        page -> page.records().stream().mapToLong(Loaded::sizeBytes).sum(),
+                        _ -> {}));
     }
 
     private static Entry position(@Nullable String token) {
@@ -131,19 +142,25 @@ public final class ScheduleEndpoint {
 
     private void get(HttpCall call, String topic, String id)
             throws IOException, InterruptedException {
-        var json = new PendingJson(call, topic, schemas);
+        // Rejects an unknown format.
+        var _ = new PendingJson(call, topic, schemas);
         if (!hasSchedule(call, topic)) {
             throw notPending(topic, id);
         }
         if (!forward(call, topic)) {
-            try (var _ = orProblem(memory.reading().take(PAGE_HEAP_BYTES))) {
-                json.send(find(topic, id));
-            }
+            response(call, topic, PAGE_HEAP_BYTES)
+                    .send(large -> find(topic, id, large), PendingJson::send);
         }
     }
 
-    private Loaded find(String topic, String id) {
-        return atOwner(() -> schedules.find(topic, id.getBytes(UTF_8)))
+    private Loaded find(String topic, String id, LargeBatchMemory large) {
+        return orProblem(
+                        large.fetch(
+                                room ->
+                                        atOwner(() ->
+                                                schedules.find(topic, id.getBytes(UTF_8), room)),
+                                found -> found.map(Loaded::sizeBytes).orElse(0L),
+                                _ -> {}))
                 .orElseThrow(() -> notPending(topic, id));
     }
 
@@ -156,7 +173,7 @@ public final class ScheduleEndpoint {
             return;
         }
         PlanRequest.of(call.request()).confirm(() -> cancellation(topic, id));
-        if (!atOwner(() -> schedules.cancel(topic, id.getBytes(UTF_8)))) {
+        if (!orProblem(atOwner(() -> schedules.cancel(topic, id.getBytes(UTF_8))))) {
             throw notPending(topic, id);
         }
         var out =
@@ -165,7 +182,10 @@ public final class ScheduleEndpoint {
     }
 
     private Plan cancellation(String topic, String id) {
-        Entry entry = find(topic, id).entry();
+        Entry entry;
+        try (var large = new LargeBatchMemory()) {
+            entry = find(topic, id, large).entry();
+        }
         return Plan.of("cancel_record", "topic_name", topic, "id", id, "offset", entry.offset())
                 .withEffects(() ->
                         List.of(
@@ -221,13 +241,13 @@ public final class ScheduleEndpoint {
     }
 
     /** A gateway opens a schedule shortly after its metadata names it as the owner. */
-    private static <T> T atOwner(Supplier<CompletableFuture<CallResult<T>>> request) {
+    private static <T> CallResult<T> atOwner(Supplier<CompletableFuture<CallResult<T>>> request) {
         for (int attempt = 1; ; attempt++) {
             CallResult<T> result = request.get().join();
             if (attempt == OWNER_ATTEMPTS
                     || !(result instanceof CallResult.Failure<T>(Rejection why)
                             && why.reason() == ErrorCode.NOT_COORDINATOR)) {
-                return orProblem(result);
+                return result;
             }
             Sleeper.SYSTEM.sleep(OWNER_POLLS.delayMs(attempt));
         }
