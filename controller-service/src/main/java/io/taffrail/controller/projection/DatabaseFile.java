@@ -96,10 +96,16 @@ final class DatabaseFile extends SimpleDriverDataSource {
      * of its rows then spins forever. No other thread may be writing.
      */
     static boolean hasInterruptedCommit(Connection connection) throws SQLException {
-        var session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-        return session.getDatabase().getStore().getTransactionStore().getOpenTransactions().stream()
-                .anyMatch(each ->
-                        each.getStatus() == Transaction.STATUS_COMMITTED && each.hasChanges());
+        return connection.unwrap(JdbcConnection.class).getSession() instanceof SessionLocal session
+                && session
+                        .getDatabase()
+                        .getStore()
+                        .getTransactionStore()
+                        .getOpenTransactions()
+                        .stream()
+                        .anyMatch(each ->
+                                each.getStatus() == Transaction.STATUS_COMMITTED
+                                        && each.hasChanges());
     }
 
     void report(SQLException failure) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.ConnectionCallback;
@@ -57,13 +58,21 @@ public final class ProjectionDatabase {
             prepare(source);
         } catch (RuntimeException failure) {
             if (replaceIfDamaged(source)) {
-                prepare(source);
+                prepareIfPossible(source);
             } else if (!isUnavailable(failure)) {
                 source.close();
                 throw failure;
             }
         }
         return source;
+    }
+
+    private static void prepareIfPossible(HikariDataSource source) {
+        try {
+            prepare(source);
+        } catch (DataAccessException fullDisk) {
+            // The writer retries, and reports the cause.
+        }
     }
 
     /** The tailer also rebuilds a file in which a query has found damage. */
@@ -119,7 +128,7 @@ public final class ProjectionDatabase {
         ConnectionCallback<Boolean> isInterrupted = DatabaseFile::hasInterruptedCommit;
         if (source.getDataSource() instanceof DatabaseFile file
                 && Boolean.TRUE.equals(jdbc.execute(isInterrupted))) {
-            var damage = new IllegalStateException("a crash interrupted a commit");
+            var damage = new IllegalStateException("a crash or a full disk interrupted a commit");
             file.markDamaged(damage);
             throw damage;
         }
