@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Replaces the connections to controllers that do not respond, which resolves their names again.
  * Ratis sends no keep-alives and keeps a connection after a timeout, so it would not reach a peer
- * that vanished and returned at another address until TCP gives up.
+ * that vanished and returned at another address until TCP gives up. A follower sends nothing and
+ * cannot notice that, so it closes the connections that remain from an election.
  */
 final class SilentPeers implements AutoCloseable {
 
@@ -54,12 +55,16 @@ final class SilentPeers implements AutoCloseable {
 
     private void check() {
         try {
-            for (RaftPeerId peer : silent(server.getDivision(RatisNames.GROUP))) {
-                server.getServerRpc().handleException(peer, new IOException("no response"), true);
+            RaftServer.Division division = server.getDivision(RatisNames.GROUP);
+            boolean wasLeader = division.getInfo().isLeader();
+            for (RaftPeerId peer : silent(division)) {
+                // Closing can take seconds, and a new leader needs its connections.
+                if (division.getInfo().isLeader() == wasLeader) {
+                    server.getServerRpc()
+                            .handleException(peer, new IOException("no response"), true);
+                }
             }
-            RatisStatus.of(config, server.getDivision(RatisNames.GROUP))
-                    .voters()
-                    .forEach(this::report);
+            RatisStatus.of(config, division).voters().forEach(this::report);
         } catch (IOException | RuntimeException e) {
             LOG.debug("cannot check the connections to other controllers", e);
         }
@@ -96,8 +101,8 @@ final class SilentPeers implements AutoCloseable {
         boolean hasLeader = division.getInfo().getLeaderId() != null;
         boolean isElectionStuck = !hasLeader && !hadLeader;
         hadLeader = hasLeader;
-        if (isElectionStuck) {
-            // Ratis does not report which peers respond to a candidate.
+        // Ratis does not report which peers respond to a candidate.
+        if (isElectionStuck || (hasLeader && division.getInfo().isFollower())) {
             return division.getRaftConf().getAllPeers().stream().map(RaftPeer::getId).toList();
         }
         return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
