@@ -74,6 +74,25 @@ class ReleaseCheckTest {
         assertThat(run("touch changed && check").output()).contains("Commit or stash");
     }
 
+    @Test
+    void committedResultsAreResumedInAnotherClone() throws Exception {
+        run("check disks || git add . && git commit -qm results && git clone -q . target/clone");
+
+        Shell resumed = run("cd target/clone && check");
+
+        assertThat(resumed.exitCode()).as(resumed.output()).isZero();
+        assertThat(resumed.output()).contains("storage: passed").doesNotContain("disks: ");
+    }
+
+    @Test
+    void theResultsOfAnotherVersionDoNotCount() throws Exception {
+        run("check && echo 'echo 1.1.0' >deploy/release && git commit -qam next");
+
+        assertThat(run("check disks").output())
+                .containsPattern("disks .* passed")
+                .containsPattern("storage .* not run");
+    }
+
     private Shell run(String script) throws Exception {
         return Shell.run(
                 Map.of(),
