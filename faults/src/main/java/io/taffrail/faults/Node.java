@@ -260,6 +260,8 @@ final class Node {
             var connection = (HttpURLConnection) URI.create(url() + path).toURL().openConnection();
             connection.setConnectTimeout(timeoutMs);
             connection.setReadTimeout(timeoutMs);
+            // Idle connections are cached by name, which can since have moved to another node.
+            connection.setRequestProperty("Connection", "close");
             boolean isUnavailable =
                     acceptsUnavailable
                             && connection.getResponseCode() == HttpURLConnection.HTTP_UNAVAILABLE;
