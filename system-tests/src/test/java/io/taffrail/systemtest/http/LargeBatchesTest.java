@@ -45,6 +45,9 @@ class LargeBatchesTest {
     private static final String TOPIC = "videos";
     private static final String RECEIVE = "queues/workers/receive?limit=1&lock=10m";
     private static final Pattern RECEIPT = Pattern.compile("\"receipt\":(\"[^\"]+\")");
+    private static final Pattern REDRIVEN = Pattern.compile("\"redriven\":(\\d+)");
+    private static final List<String> SCHEDULED_TOPICS = List.of("a", "b", "c", "d");
+    private static final int JOBS = 12;
     private static final String REMEDY = "increase its TAFFRAIL_HEAP";
 
     private final HttpClient http =
@@ -186,16 +189,7 @@ class LargeBatchesTest {
         try (http;
                 var node = new NodeProcess(directory)) {
             node.start();
-            List<String> topics = List.of("a", "b", "c", "d");
-            for (String topic : topics) {
-                create(node, topic, 1, Map.of());
-                assertThat(
-                                Program.shell(
-                                                "curl -s -o /dev/null -w %%{http_code} -H 'Deliver-After: 1d' -d x %s/topics/%s/records"
-                                                        .formatted(node.httpUrl(), topic))
-                                        .output())
-                        .isEqualTo("202");
-            }
+            createSchedules(node);
             schedule(
                     node, "a", "later", System.currentTimeMillis() + Duration.ofDays(2).toMillis());
             var reads =
@@ -208,25 +202,9 @@ class LargeBatchesTest {
                             .toList();
             assertThat(reads).extracting(each -> each.join().statusCode()).containsOnly(200);
 
-            long dueMs = System.currentTimeMillis() + 8_000;
-            for (String topic : topics) {
-                schedule(node, topic, "soon", dueMs);
-            }
+            scheduleEverywhere(node, System.currentTimeMillis() + 8_000);
 
-            for (String topic : topics) {
-                await().atMost(Duration.ofSeconds(90))
-                        .pollInterval(Duration.ofMillis(500))
-                        .untilAsserted(() ->
-                                assertThat(
-                                                http.send(
-                                                                get(
-                                                                        node,
-                                                                        topic
-                                                                                + "/partitions/0/records/0"),
-                                                                BodyHandlers.discarding())
-                                                        .statusCode())
-                                        .isEqualTo(200));
-            }
+            SCHEDULED_TOPICS.forEach(topic -> awaitRecord(node, topic, 0));
         }
     }
 
@@ -237,37 +215,95 @@ class LargeBatchesTest {
         try (http;
                 var node = new NodeProcess(directory)) {
             node.start();
-            int count = 12;
-            write(
-                    node,
-                    IntStream.range(0, count)
-                            .mapToObj(
-                                    each -> record(each, "x".repeat(FITTING_BYTES).getBytes(UTF_8)))
-                            .toList());
-            create(node, "dlq.videos", 1, Map.of("errors.deadletterqueue.group.enable", "true"));
-            queue(
-                    node,
-                    "PUT",
-                    "",
-                    "{\"configs\":{\"errors.deadletterqueue.topic.name\":\"dlq.videos\"}}");
-            List<String> receipts = new ArrayList<>();
+
+            queue(node, "POST", "/reject", lockJobs(node));
+
+            awaitRecord(node, "dlq.videos", JOBS - 1);
+            assertThat(queue(node, "POST", "/redrive", "{}")).contains("\"redriven\":" + JOBS);
+        }
+    }
+
+    /** Each of these has a limit of its own. */
+    @Test
+    @Tag("swarm")
+    @Tag("load")
+    void deliveriesDeadLettersRedrivesAndReadersFitIntoTheHeapTogether(@TempDir Path directory)
+            throws Exception {
+        try (http;
+                var node = new NodeProcess(directory)) {
+            node.start();
+            createSchedules(node);
+            String receipts = lockJobs(node);
+            long dueMs = System.currentTimeMillis() + 8_000;
+            scheduleEverywhere(node, dueMs);
+            await().atMost(Duration.ofSeconds(60)).until(() -> System.currentTimeMillis() >= dueMs);
+
+            queue(node, "POST", "/reject", receipts);
+            var reads =
+                    IntStream.range(0, JOBS)
+                            .mapToObj(each -> get(node, TOPIC + "/partitions/" + each + "/records/0"))
+                            .map(request -> http.sendAsync(request, BodyHandlers.discarding()))
+                            .toList();
+            int[] redriven = {0};
             await().atMost(Duration.ofSeconds(120))
                     .until(() -> {
-                        RECEIPT.matcher(receive(node, ""))
+                        REDRIVEN.matcher(queue(node, "POST", "/redrive", "{}"))
                                 .results()
-                                .forEach(each -> receipts.add(each.group(1)));
-                        return receipts.size() == count;
+                                .forEach(each -> redriven[0] += Integer.parseInt(each.group(1)));
+                        return redriven[0] == JOBS;
                     });
 
-            queue(node, "POST", "/reject", "{\"receipts\":[" + String.join(",", receipts) + "]}");
+            SCHEDULED_TOPICS.forEach(topic -> awaitRecord(node, topic, 0));
+            assertThat(reads).extracting(each -> each.join().statusCode()).isSubsetOf(200, 503);
+            assertThat(node.output()).doesNotContain("OutOfMemoryError");
+        }
+    }
 
-            HttpRequest last = get(node, "dlq.videos/partitions/0/records/" + (count - 1));
-            await().atMost(Duration.ofSeconds(120))
-                    .pollInterval(Duration.ofMillis(500))
-                    .untilAsserted(() ->
-                            assertThat(http.send(last, BodyHandlers.ofString()).body().length())
-                                    .isGreaterThan(FITTING_BYTES));
-            assertThat(queue(node, "POST", "/redrive", "{}")).contains("\"redriven\":" + count);
+    /** Returns the receipts of a large job in each partition, whose dead letters get copies. */
+    private String lockJobs(NodeProcess node) throws Exception {
+        byte[] value = "x".repeat(FITTING_BYTES).getBytes(UTF_8);
+        write(node, IntStream.range(0, JOBS).mapToObj(each -> record(each, value)).toList());
+        create(node, "dlq.videos", 1, Map.of("errors.deadletterqueue.group.enable", "true"));
+        queue(
+                node,
+                "PUT",
+                "",
+                "{\"configs\":{\"errors.deadletterqueue.topic.name\":\"dlq.videos\"}}");
+        List<String> receipts = new ArrayList<>();
+        await().atMost(Duration.ofSeconds(120))
+                .until(() -> {
+                    RECEIPT.matcher(receive(node, ""))
+                            .results()
+                            .forEach(each -> receipts.add(each.group(1)));
+                    return receipts.size() == JOBS;
+                });
+        return "{\"receipts\":[" + String.join(",", receipts) + "]}";
+    }
+
+    private void awaitRecord(NodeProcess node, String topic, int offset) {
+        HttpRequest request = get(node, topic + "/partitions/0/records/" + offset);
+        await().atMost(Duration.ofSeconds(120))
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() ->
+                        assertThat(http.send(request, BodyHandlers.ofString()).body().length())
+                                .isGreaterThan(FITTING_BYTES));
+    }
+
+    private static void createSchedules(NodeProcess node) throws Exception {
+        for (String topic : SCHEDULED_TOPICS) {
+            create(node, topic, 1, Map.of());
+            assertThat(
+                            Program.shell(
+                                            "curl -s -o /dev/null -w %%{http_code} -H 'Deliver-After: 1d' -d x %s/topics/%s/records"
+                                                    .formatted(node.httpUrl(), topic))
+                                    .output())
+                    .isEqualTo("202");
+        }
+    }
+
+    private static void scheduleEverywhere(NodeProcess node, long dueMs) throws Exception {
+        for (String topic : SCHEDULED_TOPICS) {
+            schedule(node, topic, "soon", dueMs);
         }
     }
 
