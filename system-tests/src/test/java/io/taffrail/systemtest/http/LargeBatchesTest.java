@@ -241,7 +241,8 @@ class LargeBatchesTest {
             queue(node, "POST", "/reject", receipts);
             var reads =
                     IntStream.range(0, JOBS)
-                            .mapToObj(each -> get(node, TOPIC + "/partitions/" + each + "/records/0"))
+                            .mapToObj(
+                                    each -> get(node, TOPIC + "/partitions/" + each + "/records/0"))
                             .map(request -> http.sendAsync(request, BodyHandlers.discarding()))
                             .toList();
             int[] redriven = {0};
