@@ -1,13 +1,19 @@
-/* Preloaded into a server: every sync takes 2 ms longer while the file named by SLOW_SYNC exists. */
+/* Preloaded into a server: every sync takes 2 ms longer while the file named by SLOW_SYNC exists,
+   and up to 5 ms longer, at random, while that of UNEVEN_SYNC does. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+static int is_on(const char *variable) {
+  const char *marker = getenv(variable);
+  return marker && access(marker, F_OK) == 0;
+}
+
 static void delay(void) {
-  const char *marker = getenv("SLOW_SYNC");
-  if (marker && access(marker, F_OK) == 0) usleep(2000);
+  if (is_on("SLOW_SYNC")) usleep(2000);
+  if (is_on("UNEVEN_SYNC")) usleep(random() % 5000);
 }
 
 int fsync(int file) {

@@ -27,7 +27,8 @@ public final class RegressionCheck {
         SMALL("Small requests (1/s)", 10, 14),
         FETCH("Fetches (1/s)", 12, 14),
         POST("POSTs (1/s)", 40, 24),
-        REPLAY("Live p99 beside a replay (ms)", 4, 14);
+        REPLAY("Live p99 beside a replay (ms)", 4, 14),
+        UNEVEN("Keyed records with uneven syncs (MB/s)", 4, 24);
 
         private final String title;
         private final int warmUpPairs;
@@ -47,6 +48,8 @@ public final class RegressionCheck {
                 case FETCH -> new RequestTrial(node.server, "fetch");
                 case POST -> new PostTrial(node.url);
                 case REPLAY -> new ReplayTrial(node.server, node.directory);
+                case UNEVEN ->
+                        new UnevenSyncTrial(KEYED.on(node), node.directory.resolve("uneven"));
             };
         }
 
