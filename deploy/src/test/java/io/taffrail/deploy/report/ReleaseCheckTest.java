@@ -42,6 +42,7 @@ class ReleaseCheckTest {
             textBlock =
                     """
                     echo PASSED: 3 passed, 0 failed, 10 skipped in 1 min 2 s | not run: 10 of its tests
+                    echo PASSED: 3 passed, 2 skipped in 1 min; echo late     | not run: 2 of its tests
                     echo No test ran.; echo FAILED; exit 1                   | not run: all of its tests
                     echo test: missing prerequisites: Go; exit 1             | not run: missing prerequisites: Go
                     echo fill-disks is skipped: it needs root                | not run: the faults
