@@ -21,7 +21,7 @@ final class HeldReader {
     /** Longer than the retention, a segment's time and the interval of the checks together. */
     private static final long PAUSE_NS = 3_500_000_000L;
 
-    private static final Duration COMMIT_WITHIN = Duration.ofSeconds(5);
+    private static final Duration WITHIN = Duration.ofSeconds(5);
 
     private final RecordedTopic topic;
     private final String group;
@@ -75,17 +75,29 @@ final class HeldReader {
 
     private void read(KafkaConsumer<String, String> consumer) {
         try {
-            // The first poll returns what was fetched before the pause.
-            for (int i = 0; i <= topic.partitionCount(); i++) {
-                consumer.poll(KafkaReader.POLL);
-            }
-            consumer.commitSync(COMMIT_WITHIN);
+            catchUp(consumer);
+            consumer.commitSync(WITHIN);
             for (TopicPartition each : topic.partitions()) {
-                committed.put(each.partition(), consumer.position(each, COMMIT_WITHIN));
+                committed.put(each.partition(), consumer.position(each, WITHIN));
             }
         } catch (RetriableException e) {
             // The next commit includes these records.
         }
+    }
+
+    /** A fetch returns one segment, so a fixed number of polls would fall behind the writer. */
+    private void catchUp(KafkaConsumer<String, String> consumer) {
+        Map<TopicPartition, Long> ends = consumer.endOffsets(topic.partitions(), WITHIN);
+        long deadlineNs = System.nanoTime() + WITHIN.toNanos();
+        while (isBehind(consumer, ends) && System.nanoTime() - deadlineNs < 0) {
+            consumer.poll(KafkaReader.POLL);
+        }
+    }
+
+    private static boolean isBehind(
+            KafkaConsumer<String, String> consumer, Map<TopicPartition, Long> ends) {
+        return ends.entrySet().stream()
+                .anyMatch(end -> consumer.position(end.getKey(), WITHIN) < end.getValue());
     }
 
     /** Call after the writer has stopped. */
