@@ -100,7 +100,7 @@ final class Readers implements AutoCloseable {
                 shared, Map.of("group", shared, "ack", "manual", "from", "earliest"), () -> {}, 0);
 
         String events = expectGroup(topic.name() + "-sse", DeliveryGuarantee.AT_LEAST_ONCE, false);
-        clients.start(events, () -> new SseReader(events, topic, clients, () -> {}).runAsMember(1));
+        new SseReader(events, topic, clients, () -> {}).startAsMember(1);
 
         String sole = expectGroup(topic.name() + "-sole", DeliveryGuarantee.AT_LEAST_ONCE, false);
         var member =

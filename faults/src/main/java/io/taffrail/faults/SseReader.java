@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -31,15 +32,17 @@ final class SseReader {
     private static final int MEMBER_SILENCE_MS = 20_000;
 
     private static final int RECEIPTS_MAX = 100;
+    private static final long ACKNOWLEDGE_NS = 20_000_000;
     private static final long RETRY_NS = 100_000_000;
 
     private final String name;
     private final RecordedTopic topic;
     private final Clients clients;
     private final Runnable process;
+    private final BlockingQueue<String> receipts = new LinkedBlockingQueue<>();
     private @Nullable String lastEventId;
     private boolean isEndAnnounced;
-    private @Nullable FailoverHttpClient acknowledger;
+    private int silenceMs = SILENCE_MS;
 
     /**
      * @param process runs after each record, and may take time
@@ -51,11 +54,11 @@ final class SseReader {
         this.process = process;
     }
 
-    void runAsMember(int firstGateway) {
-        try (var http = topic.endpoints().http()) {
-            acknowledger = http;
-            run(firstGateway, "earliest&ack=manual&group=" + name);
-        }
+    /** Acknowledges in a second thread, so that a slow commit does not limit the rate of reads. */
+    void startAsMember(int firstGateway) {
+        silenceMs = MEMBER_SILENCE_MS;
+        clients.start(name, () -> run(firstGateway, "earliest&ack=manual&group=" + name));
+        clients.start(name + "-receipts", this::acknowledgeUntilStopped);
     }
 
     void run(int firstGateway, String from) {
@@ -78,7 +81,7 @@ final class SseReader {
         long startNs = System.nanoTime();
         var connection = (HttpURLConnection) uri.toURL().openConnection();
         connection.setConnectTimeout(1_000);
-        connection.setReadTimeout(acknowledger == null ? SILENCE_MS : MEMBER_SILENCE_MS);
+        connection.setReadTimeout(silenceMs);
         if (lastEventId != null) {
             connection.setRequestProperty("Last-Event-ID", lastEventId);
         }
@@ -100,6 +103,8 @@ final class SseReader {
                         .add(new Disconnect(name, Interval.since(startNs), isEndAnnounced, reason));
             }
         } finally {
+            // A receipt is valid only while its stream is open.
+            receipts.clear();
             connection.disconnect();
         }
     }
@@ -107,7 +112,6 @@ final class SseReader {
     /** An event and its id count only once the terminating empty line has arrived. */
     private void read(BufferedReader lines) throws IOException {
         Map<String, String> event = new HashMap<>();
-        List<String> receipts = new ArrayList<>();
         String line;
         while (clients.isActive() && (line = lines.readLine()) != null) {
             String[] field = line.split(": ", 2);
@@ -123,18 +127,24 @@ final class SseReader {
                 if (data.has("receipt")) {
                     receipts.add(data.get("receipt").asString());
                 }
-                if (!receipts.isEmpty() && (receipts.size() >= RECEIPTS_MAX || !lines.ready())) {
-                    acknowledge(receipts);
-                    receipts.clear();
+            }
+        }
+    }
+
+    private void acknowledgeUntilStopped() {
+        try (var http = topic.endpoints().http()) {
+            while (clients.proceedAfter(ACKNOWLEDGE_NS)) {
+                List<String> batch = new ArrayList<>();
+                if (receipts.drainTo(batch, RECEIPTS_MAX) > 0) {
+                    acknowledge(http, batch);
                 }
             }
         }
     }
 
     /** After 409, the group delivers the records again. */
-    private void acknowledge(List<String> receipts) {
-        FailoverHttpClient http = Objects.requireNonNull(acknowledger);
-        String body = FailoverHttpClient.json(Map.of("receipts", receipts));
+    private void acknowledge(FailoverHttpClient http, List<String> batch) {
+        String body = FailoverHttpClient.json(Map.of("receipts", batch));
         http.switchGateway();
         int status = 0;
         while (status != 204 && status != 409 && clients.isActive()) {
