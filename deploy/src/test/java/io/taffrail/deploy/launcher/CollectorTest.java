@@ -94,7 +94,7 @@ class CollectorTest {
         "launch sql, JDK_JAVA_OPTIONS",
         "launch backup, JAVA_TOOL_OPTIONS",
         "launch mirror, JAVA_TOOL_OPTIONS",
-        "make_start_cache file, JAVA_TOOL_OPTIONS"
+        "make_start_cache \"$lib/cache.aot\", JAVA_TOOL_OPTIONS"
     })
     void anInheritedCollectorStaysTheOnlyOne(
             String command, String variable, @TempDir Path directory) throws Exception {
