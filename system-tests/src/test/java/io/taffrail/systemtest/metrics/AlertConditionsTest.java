@@ -485,7 +485,8 @@ class AlertConditionsTest {
         create("risky", 1, Map.of("unclean.leader.election.enable", "true"));
         Path filler = second.fill((int) (second.path().toFile().getUsableSpace() >> 20));
         awaitActive("DiskFull", "DiskAlmostFull", "DiskFillsSoon");
-        overviewSays("Broker 2 (has 0 % disk space left|is rejecting writes)");
+        // The filler leaves less than 1 MiB, which is under 2 % of this disk.
+        overviewSays("Broker 2 (has [01] % disk space left|is rejecting writes)");
         try (var producer = producer(Map.of("acks", "1"))) {
             repeatUntilActive(
                     () -> {
