@@ -94,6 +94,8 @@ public final class TestSummary {
         return (outcome.getAttribute("message") + "\n" + outcome.getTextContent())
                 .lines()
                 .filter(line -> !line.isBlank())
+                // Surefire starts a message of several lines below the exception's name.
+                .filter(line -> !line.strip().endsWith("TestAbortedException:"))
                 .findFirst()
                 .orElse("no reason given")
                 .replaceFirst(".*Assumption failed: ", "")

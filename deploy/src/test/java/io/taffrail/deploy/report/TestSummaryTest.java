@@ -64,6 +64,15 @@ class TestSummaryTest {
     }
 
     @Test
+    void aMissingProgramIsFoundInAReasonOfSeveralLines() throws IOException {
+        String skip = skipped(TestSummary.MISSING_PROGRAM + " kafka-go\nno such host");
+        report("A", "1", PASSING + skip.replace("Exception: ", "Exception: \n"));
+
+        assertThat(status(0, true)).isOne();
+        assertThat(printed.toString()).contains("A waits: Missing program kafka-go");
+    }
+
+    @Test
     void anEmptyRunAFailedBuildAndATruncatedReportFail() throws IOException {
         assertThat(status(0, false)).isOne();
         report("A", "1", PASSING);
