@@ -298,7 +298,19 @@ public final class CompactionSimulation {
      * The active segment loses no records, but a truncation can make a compacted segment active.
      */
     private long activeFrom(LogView view) {
-        return hasCuts ? Math.max(replicatedMax, replicated) : view.endOffset() - 1;
+        return hasCuts
+                ? Math.max(replicatedMax, replicated)
+                : Math.max(view.endOffset() - 1, lastSegmentOffset());
+    }
+
+    /** A crash can leave the last segment empty, so that the last record is in a closed one. */
+    private long lastSegmentOffset() {
+        return disk.allFiles().stream()
+                .map(path -> path.getFileName().toString())
+                .filter(name -> name.matches("\\d+\\.log"))
+                .mapToLong(name -> Long.parseLong(name.replace(".log", "")))
+                .max()
+                .orElse(0);
     }
 
     private void crash() throws IOException {
