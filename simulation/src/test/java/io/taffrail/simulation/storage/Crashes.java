@@ -125,8 +125,10 @@ final class Crashes {
 
     /** Beyond the synced offset, each batch must be one that was written or rejected. */
     private void adoptTail(long from, long end) throws IOException {
-        List<Stored> written = model.forgetFrom(from);
-        long offset = Math.max(from, stage.view().logStartOffset());
+        long start = stage.view().logStartOffset();
+        long offset = Math.max(from, start);
+        // A log that survived a failed reset keeps the open transactions of its deleted records.
+        List<Stored> written = model.forgetFrom(start < end ? offset : from);
         while (offset < end) {
             byte[] bytes = batchAt(offset);
             Stored found = Stored.of(bytes);
