@@ -34,7 +34,8 @@ final class BrokerHealth implements HealthIndicator {
                     .withDetail(
                             "reason",
                             behind
-                                    + " of its replicas are not in sync yet; they need a reachable leader")
+                                    + " of its replicas are not in sync yet; they need a reachable leader,"
+                                    + " and those of tiered topics may need the object store")
                     .withDetail("partitions", behind)
                     .build();
         }

@@ -131,9 +131,12 @@ class TieredTopicTest {
             send(producer, 2 * part + part / 2, 3 * part);
             // Neither an acknowledgement nor the start of a broker needs the store.
             producer.flush();
-            cluster.start("broker-1", ENVIRONMENT);
+            cluster.run("kill", "broker-2");
+            cluster.start("broker-2", ENVIRONMENT);
 
             store.restart();
+            // Its replica needs the store if it has fallen behind the leader's local records.
+            cluster.start("broker-1", ENVIRONMENT);
             send(producer, 3 * part, records);
         }
         assertThat(sendFailure.get()).isNull();
