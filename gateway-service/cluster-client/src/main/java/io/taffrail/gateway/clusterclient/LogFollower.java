@@ -41,6 +41,12 @@ public final class LogFollower {
             return false;
         }
 
+        /**
+         * Compaction has overtaken the reader, so the records that it has received may lack their
+         * direct successors.
+         */
+        default void onOvertaken() {}
+
         /** The position has advanced. */
         default void onProgress() {}
 
@@ -135,6 +141,10 @@ public final class LogFollower {
 
         private void deliver(Read.Records records) {
             failures = 0;
+            // The last read ended between two batches, which compaction has since merged.
+            if (records.beginsInsideBatch()) {
+                listener.onOvertaken();
+            }
             try {
                 records.forEach(
                         listener.readsMarkers(),

@@ -26,6 +26,13 @@ public sealed interface Read {
     record Records(TopicPartition partition, Fetched fetched, long fromOffset, long nextOffset)
             implements Read {
 
+        /** Whether the first batch begins before {@code fromOffset}. */
+        boolean beginsInsideBatch() {
+            ByteBuffer bytes = fetched.batches();
+            var first = new BatchHeader();
+            return first.wrapIfComplete(bytes, bytes.position()) && first.baseOffset() < fromOffset;
+        }
+
         /** Visits the records of the range in order, until the visitor returns false. */
         public void forEach(Visitor visitor) throws CorruptBatchException {
             forEach(false, visitor);

@@ -25,10 +25,12 @@ final class CoordinatorLoader<E> implements LogFollower.Listener {
     private final CoordinatorRecordCodec<E> codec;
     private final CoordinatorMemory memory;
     private final Consumer<E> onEntry;
+    private final Runnable onOvertaken;
     private final LongConsumer onEnd;
 
     /**
      * @param onEntry receives each entry, in log order
+     * @param onOvertaken called when compaction has overtaken the load
      * @param onEnd called once with the offset after the last entry
      */
     CoordinatorLoader(
@@ -37,12 +39,14 @@ final class CoordinatorLoader<E> implements LogFollower.Listener {
             CoordinatorRecordCodec<E> codec,
             CoordinatorMemory memory,
             Consumer<E> onEntry,
+            Runnable onOvertaken,
             LongConsumer onEnd) {
         this.memory = memory;
         this.log = new LogFollower(ports.reader(), ports.loop(), partition);
         this.partition = partition;
         this.codec = codec;
         this.onEntry = onEntry;
+        this.onOvertaken = onOvertaken;
         this.onEnd = onEnd;
     }
 
@@ -75,6 +79,11 @@ final class CoordinatorLoader<E> implements LogFollower.Listener {
         if (entry != null) {
             onEntry.accept(entry);
         }
+    }
+
+    @Override
+    public void onOvertaken() {
+        onOvertaken.run();
     }
 
     /** Replaying from the start repeats entries in their order, which gives the same state. */

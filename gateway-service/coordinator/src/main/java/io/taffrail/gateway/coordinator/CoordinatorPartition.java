@@ -268,7 +268,7 @@ final class CoordinatorPartition<Q extends CoordinatorRequest<?>, E> {
         stop();
         var checking =
                 new CoordinatorLoader<>(
-                        ports, partition, codec, memory, _ -> {}, this::onEndChecked);
+                        ports, partition, codec, memory, _ -> {}, () -> {}, this::onEndChecked);
         load = checking;
         checking.findEnd();
     }
@@ -293,7 +293,13 @@ final class CoordinatorPartition<Q extends CoordinatorRequest<?>, E> {
         memory.clear();
         var loading =
                 new CoordinatorLoader<>(
-                        ports, partition, codec, memory, machine::replay, this::onLoaded);
+                        ports,
+                        partition,
+                        codec,
+                        memory,
+                        machine::replay,
+                        machine::onOvertaken,
+                        this::onLoaded);
         load = loading;
         loading.start();
     }

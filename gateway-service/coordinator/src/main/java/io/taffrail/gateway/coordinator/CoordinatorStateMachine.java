@@ -34,6 +34,11 @@ public interface CoordinatorStateMachine<Q extends CoordinatorRequest<?>, E> {
     /** Applies a log entry, both during loading and as part of {@link Turn#write}. */
     void replay(E entry);
 
+    /**
+     * Compaction has overtaken the load. The final state is right, but earlier values are missing.
+     */
+    default void onOvertaken() {}
+
     /** Called when the whole log has been replayed, to set the timers that the state requires. */
     void onLoaded(Turn<E> turn);
 

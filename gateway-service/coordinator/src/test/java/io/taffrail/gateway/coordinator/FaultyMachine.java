@@ -62,6 +62,11 @@ final class FaultyMachine<Q extends CoordinatorRequest<?>, E>
     }
 
     @Override
+    public void onOvertaken() {
+        machine.onOvertaken();
+    }
+
+    @Override
     public void onLoaded(Turn<E> turn) {
         isLoaded = true;
         machine.onLoaded(turn);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.api.GroupRecords;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
@@ -57,6 +58,14 @@ abstract class ShardsInMemory {
         return 1 << 30;
     }
 
+    PartitionReader reader() {
+        return cluster;
+    }
+
+    Clock clock() {
+        return Clock.system();
+    }
+
     @BeforeEach
     void start() {
         cluster.addTopic(TOPIC, 1);
@@ -85,9 +94,9 @@ abstract class ShardsInMemory {
                                 nodeEpoch,
                                 cluster::image,
                                 cluster,
-                                cluster,
+                                reader(),
                                 cluster::newProducerId,
-                                Clock.system(),
+                                clock(),
                                 loop,
                                 new Random(id),
                                 memory),

@@ -202,7 +202,13 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
     }
 
     @Override
+    public void onOvertaken() {
+        history.onOvertaken();
+    }
+
+    @Override
     public void onLoaded(Turn<GroupEntry> turn) {
+        history.onLoaded();
         classic.onLoaded(turn);
         consumer.onLoaded(turn);
         share.onLoaded(turn);

@@ -54,6 +54,10 @@ public final class PositionHistory {
     private final Groups groups;
     private final OffsetExpiry expiry;
     private final Deque<Replaced> newestLast = new ArrayDeque<>();
+    private long newestCommitMs = Long.MIN_VALUE;
+
+    /** The load may have missed the commits that replaced those up to this time. */
+    private long incompleteUntilMs = Long.MIN_VALUE;
 
     public PositionHistory(Groups groups, OffsetExpiry expiry) {
         this.groups = groups;
@@ -64,12 +68,18 @@ public final class PositionHistory {
     public void onCommit(OffsetCommitted entry) {
         Group group = groups.find(entry.groupId());
         CommittedOffset next = entry.value();
-        if (group == null || next == null) {
+        if (next == null) {
+            return;
+        }
+        newestCommitMs = Math.max(newestCommitMs, next.commitTimestampMs());
+        if (group == null) {
             return;
         }
         CommittedOffset last =
                 group.offsets().get(entry.partition().topic(), entry.partition().partition());
-        if (last != null && next.commitTimestampMs() - last.commitTimestampMs() >= STAY_MS_MIN) {
+        if (last != null
+                && last.commitTimestampMs() > incompleteUntilMs
+                && next.commitTimestampMs() - last.commitTimestampMs() >= STAY_MS_MIN) {
             Replaced slot =
                     newestLast.size() < STAYS_MAX ? new Replaced() : newestLast.removeFirst();
             slot.group = group.id();
@@ -81,6 +91,16 @@ public final class PositionHistory {
             slot.membersSinceMs = membersSinceMs(group.membership());
             newestLast.addLast(slot);
         }
+    }
+
+    /** Call when compaction has overtaken the load. */
+    public void onOvertaken() {
+        incompleteUntilMs = newestCommitMs;
+    }
+
+    /** An offset that the whole log has not replaced is current, however old it is. */
+    public void onLoaded() {
+        incompleteUntilMs = Long.MIN_VALUE;
     }
 
     private static Stay current(Group group, CommittedOffset offset) {

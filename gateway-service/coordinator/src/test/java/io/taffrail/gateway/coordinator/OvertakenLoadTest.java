@@ -1,0 +1,123 @@
+package io.taffrail.gateway.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GroupPosition;
+import io.taffrail.gateway.clusterclient.GroupPosition.Stay;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyPositions;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.GapBatch;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.assertj.core.groups.Tuple;
+import org.junit.jupiter.api.Test;
+
+/** The replaced offsets that a new coordinator finds when compaction runs during its load. */
+class OvertakenLoadTest extends ShardsInMemory {
+
+    private final AtomicLong nowMs = new AtomicLong(1_000_000);
+
+    /** After the first fetch, compaction has removed all records before this offset. */
+    private volatile long compactedOffset;
+
+    @Test
+    void anUndisturbedLoadFindsEveryReplacedOffset() throws Exception {
+        commitEachSecond(10, 20, 30, 40);
+
+        assign(OTHER);
+
+        assertThat(staysAndTheirEnds())
+                .containsExactly(
+                        tuple(10L, 1_002_000L),
+                        tuple(20L, 1_003_000L),
+                        tuple(30L, 1_004_000L),
+                        tuple(40L, GroupPosition.NEVER));
+    }
+
+    @Test
+    void anOffsetDoesNotLastThroughTheCommitsThatCompactionHasRemoved() throws Exception {
+        commitEachSecond(10, 20, 30, 40);
+        compactedOffset = 2;
+
+        assign(OTHER);
+
+        assertThat(staysAndTheirEnds())
+                .containsExactly(tuple(30L, 1_004_000L), tuple(40L, GroupPosition.NEVER));
+    }
+
+    private void commitEachSecond(long... offsets) throws Exception {
+        assign(ONE);
+        for (long offset : offsets) {
+            nowMs.addAndGet(1_000);
+            assertThat(commit(one, offset)).isInstanceOf(CallResult.Success.class);
+        }
+    }
+
+    private List<Tuple> staysAndTheirEnds() throws Exception {
+        var request = new SurveyPositions(Set.of(ORDERS.topic()), Set.of(ORDERS));
+        var response = new CompletableFuture<CallResult<List<GroupPosition>>>();
+        other.submit(0, Call.of(request, response));
+        List<Stay> stays =
+                response.get(10, TimeUnit.SECONDS)
+                        .fold(found -> found.getFirst().stays(), _ -> List.<Stay>of());
+        return stays.stream().map(each -> tuple(each.offset(), each.untilMs())).toList();
+    }
+
+    @Override
+    Clock clock() {
+        return new Clock() {
+            @Override
+            public long nowMs() {
+                return nowMs.get();
+            }
+
+            @Override
+            public long nanoTime() {
+                return Clock.system().nanoTime();
+            }
+        };
+    }
+
+    @Override
+    PartitionReader reader() {
+        return new PartitionReader() {
+            @Override
+            public CompletableFuture<CallResult<Fetched>> fetch(
+                    TopicPartition partition,
+                    long offset,
+                    int maxBytes,
+                    int maxWaitMs,
+                    Isolation isolation) {
+                return cluster.fetch(partition, offset, maxBytes, maxWaitMs, isolation)
+                        .thenApply(response -> response.map(all -> oneBatch(all, offset)));
+            }
+
+            @Override
+            public CompletableFuture<CallResult<Long>> offset(
+                    TopicPartition partition, long timestampMs, Isolation isolation) {
+                return cluster.offset(partition, timestampMs, isolation);
+            }
+        };
+    }
+
+    private Fetched oneBatch(Fetched all, long offset) {
+        ByteBuffer bytes = all.batches();
+        var first = new BatchHeader().wrap(bytes, bytes.position());
+        ByteBuffer batch =
+                offset > 0 && offset < compactedOffset
+                        ? GapBatch.of(0, compactedOffset - 1, first.partitionLeaderEpoch(), 0)
+                        : bytes.slice(bytes.position(), first.sizeInBytes());
+        return new Fetched(batch, all.highWatermark(), all.logStartOffset());
+    }
+}
