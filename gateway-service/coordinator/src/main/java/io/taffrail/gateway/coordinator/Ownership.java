@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Ownership {
 
-    /** Requests that write nothing, such as heartbeats, cause a check this often. */
+    /** Requests cause a check this often. */
     private static final long CHECK_NS = 1_000_000_000;
 
     private static final long TIMEOUT_MS = 3_000;
@@ -39,7 +39,10 @@ final class Ownership {
     private List<Consumer<Boolean>> waiting = new ArrayList<>();
     private Status status = Status.CURRENT;
     private int leaderEpoch = -1;
-    private long confirmedNs;
+
+    /** When the last successful check was sent: its response may have waited through a pause. */
+    private long checkedNs;
+
     private boolean isRequesting;
     private Loop.@Nullable Timer timeout;
     private Loop.Timer retry = () -> {};
@@ -57,12 +60,13 @@ final class Ownership {
     /** Starts over in that epoch; -1 ends all checks. */
     void reset(int epoch) {
         leaderEpoch = epoch;
+        checkedNs = ports.clock().nanoTime();
         onConfirmed();
     }
 
     /** Updates the status in the background, unless it is recent. */
     void check() {
-        if (timeout == null && ports.clock().nanoTime() - confirmedNs >= CHECK_NS) {
+        if (timeout == null && ports.clock().nanoTime() - checkedNs >= CHECK_NS) {
             request();
         }
     }
@@ -95,19 +99,22 @@ final class Ownership {
         isRequesting = true;
         retry.cancel();
         int epoch = leaderEpoch;
+        long sentNs = ports.clock().nanoTime();
         List<Consumer<Boolean>> served = waiting;
         waiting = new ArrayList<>();
         ports.reader()
                 .offset(partition, PartitionReader.LATEST)
                 .thenAccept(response ->
-                        ports.loop().execute(() -> onResponse(epoch, served, response)));
+                        ports.loop().execute(() -> onResponse(epoch, sentNs, served, response)));
     }
 
-    private void onResponse(int epoch, List<Consumer<Boolean>> served, CallResult<Long> response) {
+    private void onResponse(
+            int epoch, long sentNs, List<Consumer<Boolean>> served, CallResult<Long> response) {
         isRequesting = false;
         boolean applies = epoch == leaderEpoch && isKnownAs(epoch);
         boolean isCurrent = applies && response instanceof CallResult.Success<Long>;
         if (isCurrent) {
+            checkedNs = sentNs;
             onConfirmed();
         } else if (applies
                 && response instanceof CallResult.Failure<Long>(Rejection why)
@@ -130,7 +137,6 @@ final class Ownership {
 
     /** The leader has accepted the epoch. */
     void onConfirmed() {
-        confirmedNs = ports.clock().nanoTime();
         if (timeout != null) {
             timeout.cancel();
             timeout = null;
