@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -129,14 +130,20 @@ class TieredTopicTest {
             send(producer, 2 * part, 2 * part + part / 2);
             store.close();
             send(producer, 2 * part + part / 2, 3 * part);
-            // Neither an acknowledgement nor the start of a broker needs the store.
+            // Neither an acknowledgement nor the start of a current replica needs the store.
             producer.flush();
             cluster.run("kill", "broker-2");
             cluster.start("broker-2", ENVIRONMENT);
 
+            // This replica waits for the store if it is behind the leader's local records.
+            var started = CompletableFuture.runAsync(() -> cluster.start("broker-1", ENVIRONMENT));
+            eventually()
+                    .until(() ->
+                            started.isDone()
+                                    || cluster.log("broker-1")
+                                            .contains("cannot start to replicate"));
             store.restart();
-            // Its replica needs the store if it has fallen behind the leader's local records.
-            cluster.start("broker-1", ENVIRONMENT);
+            started.get();
             send(producer, 3 * part, records);
         }
         assertThat(sendFailure.get()).isNull();
