@@ -42,8 +42,8 @@ public final class LogFollower {
         }
 
         /**
-         * Compaction has overtaken the reader, so the records that it has received may lack their
-         * direct successors.
+         * The next records are compacted. That may have happened after the earlier ones were read,
+         * which then lack their direct successors.
          */
         default void onOvertaken() {}
 
@@ -141,8 +141,7 @@ public final class LogFollower {
 
         private void deliver(Read.Records records) {
             failures = 0;
-            // The last read ended between two batches, which compaction has since merged.
-            if (records.beginsInsideBatch()) {
+            if (records.isCompacted()) {
                 listener.onOvertaken();
             }
             try {

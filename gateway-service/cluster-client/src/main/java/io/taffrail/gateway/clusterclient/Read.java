@@ -26,11 +26,18 @@ public sealed interface Read {
     record Records(TopicPartition partition, Fetched fetched, long fromOffset, long nextOffset)
             implements Read {
 
-        /** Whether the first batch begins before {@code fromOffset}. */
-        boolean beginsInsideBatch() {
+        /** Whether compaction has removed records from any of the batches. */
+        boolean isCompacted() {
             ByteBuffer bytes = fetched.batches();
-            var first = new BatchHeader();
-            return first.wrapIfComplete(bytes, bytes.position()) && first.baseOffset() < fromOffset;
+            var header = new BatchHeader();
+            for (int at = bytes.position();
+                    header.wrapIfComplete(bytes, at);
+                    at += header.sizeInBytes()) {
+                if (header.recordCount() <= header.lastOffsetDelta()) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         /** Visits the records of the range in order, until the visitor returns false. */

@@ -30,7 +30,7 @@ final class CoordinatorLoader<E> implements LogFollower.Listener {
 
     /**
      * @param onEntry receives each entry, in log order
-     * @param onOvertaken called when compaction has overtaken the load
+     * @param onOvertaken called when compaction may have overtaken the load
      * @param onEnd called once with the offset after the last entry
      */
     CoordinatorLoader(

@@ -35,7 +35,8 @@ public interface CoordinatorStateMachine<Q extends CoordinatorRequest<?>, E> {
     void replay(E entry);
 
     /**
-     * Compaction has overtaken the load. The final state is right, but earlier values are missing.
+     * Compaction may have overtaken the load. The final state is right, but earlier values are
+     * missing.
      */
     default void onOvertaken() {}
 

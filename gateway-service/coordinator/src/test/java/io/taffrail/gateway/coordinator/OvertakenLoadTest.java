@@ -22,14 +22,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The replaced offsets that a new coordinator finds when compaction runs during its load. */
 class OvertakenLoadTest extends ShardsInMemory {
 
     private final AtomicLong nowMs = new AtomicLong(1_000_000);
 
-    /** After the first fetch, compaction has removed all records before this offset. */
+    /** Compaction leaves a gap from this offset to {@link #compactedOffset}. */
+    private volatile long gapOffset;
+
     private volatile long compactedOffset;
+
+    /** Otherwise compaction runs after the first fetch. */
+    private volatile boolean isCompactedEarlier;
 
     @Test
     void anUndisturbedLoadFindsEveryReplacedOffset() throws Exception {
@@ -46,8 +53,23 @@ class OvertakenLoadTest extends ShardsInMemory {
     }
 
     @Test
-    void anOffsetDoesNotLastThroughTheCommitsThatCompactionHasRemoved() throws Exception {
+    void aCompactionBeforeTheLoadHidesOnlyTheCommitsThatItRemoved() throws Exception {
         commitEachSecond(10, 20, 30, 40);
+        compactedOffset = 2;
+        isCompactedEarlier = true;
+
+        assign(OTHER);
+
+        assertThat(staysAndTheirEnds())
+                .containsExactly(tuple(30L, 1_004_000L), tuple(40L, GroupPosition.NEVER));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1})
+    void anOffsetDoesNotLastThroughTheCommitsThatCompactionHasRemoved(long gapStart)
+            throws Exception {
+        commitEachSecond(10, 20, 30, 40);
+        gapOffset = gapStart;
         compactedOffset = 2;
 
         assign(OTHER);
@@ -115,8 +137,9 @@ class OvertakenLoadTest extends ShardsInMemory {
         ByteBuffer bytes = all.batches();
         var first = new BatchHeader().wrap(bytes, bytes.position());
         ByteBuffer batch =
-                offset > 0 && offset < compactedOffset
-                        ? GapBatch.of(0, compactedOffset - 1, first.partitionLeaderEpoch(), 0)
+                (offset > 0 || isCompactedEarlier) && offset < compactedOffset
+                        ? GapBatch.of(
+                                gapOffset, compactedOffset - 1, first.partitionLeaderEpoch(), 0)
                         : bytes.slice(bytes.position(), first.sizeInBytes());
         return new Fetched(batch, all.highWatermark(), all.logStartOffset());
     }

@@ -93,7 +93,7 @@ public final class PositionHistory {
         }
     }
 
-    /** Call when compaction has overtaken the load. */
+    /** Call when compaction may have overtaken the load. */
     public void onOvertaken() {
         incompleteUntilMs = newestCommitMs;
     }
