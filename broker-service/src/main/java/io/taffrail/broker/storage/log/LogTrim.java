@@ -132,9 +132,12 @@ final class LogTrim {
         return state.logStartOffset() == state.endOffset() && state.active().sizeBytes() > 0;
     }
 
-    /** The file of finished records must not wait for {@code retention.max.ms}. */
+    /**
+     * The file of finished records must not wait for {@code retention.max.ms}, nor that of a tiered
+     * log for a modification time from a clock that has since been set back.
+     */
     private boolean isReleased() {
-        return state.config().hold() != null && isEmptied();
+        return (state.config().hold() != null || state.config().tier() != null) && isEmptied();
     }
 
     /**

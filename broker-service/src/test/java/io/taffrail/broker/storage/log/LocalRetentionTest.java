@@ -108,6 +108,18 @@ class LocalRetentionTest {
     }
 
     @Test
+    void aSegmentOfDeletedRecordsIsRemovedAlthoughTheClockWasSetBack() throws IOException {
+        open(1 << 30);
+        fixture.append(LogFixture.batch(2));
+        fixture.sync();
+        fixture.log.deleteRecordsBefore(2);
+
+        maintain(2, -HOUR_MS);
+
+        assertThat(fixture.log.view().sizeInBytes()).isZero();
+    }
+
+    @Test
     void aShortDiskUploadsEverythingAndKeepsOnlyWhatIsNotUploaded() throws IOException {
         freeBytes = 32 << 20;
         open(2 << 20);
