@@ -117,10 +117,10 @@ final class PartitionTier {
      * does not confirm that log either, it counts as out of range: its producer state may come from
      * records that were never committed, and its open transactions may never end.
      */
-    LeaderResponse verify(PartitionLog log, LeaderResponse response) {
+    LeaderResponse verify(PartitionLog log, LeaderResponse response, FollowerAppends follower) {
         return response instanceof LeaderResponse.Records records
                         && records.logStartOffset() == log.view().endOffset()
-                        && isUnconfirmed(log, image())
+                        && (isUnconfirmed(log, image()) || follower.mayHaveLostTransaction(log))
                 ? new LeaderResponse.OutOfRange(records.logStartOffset())
                 : response;
     }
@@ -131,11 +131,7 @@ final class PartitionTier {
         if (tier.isEmpty() || endOffset > tier.endOffset()) {
             return false;
         }
-        boolean hasOpenTransaction =
-                view.firstOpenTransactionOffset() >= 0
-                        && log.activeProducers().stream()
-                                .anyMatch(each -> each.txnFirstOffset() >= 0);
-        return hasOpenTransaction
+        return FollowerAppends.hasOpenTransaction(log)
                 || (view.logStartOffset() < endOffset
                         && (endOffset < tier.endOffset() || contradicts(view, tier)));
     }
