@@ -133,8 +133,8 @@ final class LogTrim {
     }
 
     /**
-     * The file of finished records must not wait for {@code retention.max.ms}, nor that of a tiered
-     * log for a modification time from a clock that has since been set back.
+     * The file of finished records must not wait for {@code retention.max.ms}. A tiered log's files
+     * expire by their modification time, which is in the future after the clock was set back.
      */
     private boolean isReleased() {
         return (state.config().hold() != null || state.config().tier() != null) && isEmptied();

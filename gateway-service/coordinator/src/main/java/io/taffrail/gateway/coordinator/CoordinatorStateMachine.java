@@ -35,7 +35,7 @@ public interface CoordinatorStateMachine<Q extends CoordinatorRequest<?>, E> {
     void replay(E entry);
 
     /**
-     * Compaction may have overtaken the load. The final state is right, but earlier values are
+     * Compaction may have overtaken the load. The final state is right, but earlier values may be
      * missing.
      */
     default void onOvertaken() {}
