@@ -100,7 +100,8 @@ final class ProducerCheck {
             case Verdict.BeginsTransaction() -> begin(request.origin());
             case Verdict.Duplicate(long first, long last) ->
                     new Appended(first, last, logAppendTimeOf(first), state.logStartOffset(), true);
-            case Verdict.Invalid(Rejection wrong) -> new Rejected(wrong);
+            // Now, because retries in the same write can replace the rejection that it inherits.
+            case Verdict.Invalid(Rejection wrong) -> request.order().report(new Rejected(wrong));
         };
     }
 
