@@ -161,9 +161,13 @@ final class PartitionRead {
             Reader reader,
             BiConsumer<Partition, PartitionView> onLogMatched) {
         ReplicaRead read = reader.replicaRead(requested);
-        return switch (read.validate(view, isReplica(partition, reader.replicaId()))) {
+        var assigned = partitions.imageOf(partition.id());
+        boolean isReplica = assigned != null && assigned.hasReplica(reader.replicaId());
+        return switch (read.validate(view, isReplica)) {
             case Rejected rejected -> reject(data, partition, error(rejected.comparison()));
             case Diverges diverges -> diverge(describe(data, view), diverges.leaderEpochEnd());
+            case Matches _ when assigned != null && read.isUnconfirmed(view, assigned) ->
+                    describe(data, view).setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code());
             case Matches matches -> {
                 onLogMatched.accept(partition, view);
                 yield slice(
@@ -386,11 +390,6 @@ final class PartitionRead {
                 .setLastStableOffset(-1)
                 .setLogStartOffset(-1)
                 .setRecords(MemoryRecords.EMPTY);
-    }
-
-    private boolean isReplica(Partition partition, int replicaId) {
-        var now = partitions.imageOf(partition.id());
-        return now != null && now.hasReplica(replicaId);
     }
 
     /** Checks that this broker can respond as the leader in the epoch that the client knows. */

@@ -43,9 +43,6 @@ final class FollowerAppends {
     /** Whether all records of the log were copied from this leader without an interruption. */
     private boolean isFreshCopy;
 
-    /** Whether the leader of this epoch has accepted the log's position. */
-    private boolean isAccepted;
-
     private @Nullable Waiting waiting;
 
     // Written by the loop, read by any thread.
@@ -96,7 +93,6 @@ final class FollowerAppends {
     /** Starts following, from the last known high watermark. */
     void begin(long knownHighWatermark, int newLeader) {
         isFreshCopy &= newLeader == leader;
-        isAccepted = false;
         leader = newLeader;
         highWatermark = knownHighWatermark;
     }
@@ -189,11 +185,6 @@ final class FollowerAppends {
     private void append(
             PartitionLog log, LeaderResponse.Records records, CompletableFuture<FollowResult> done)
             throws IOException {
-        // The leader cannot compare records that it has deleted.
-        if (log.view().endOffset() == records.logStartOffset() && mayHaveLostTransaction(log)) {
-            restartAtLeaderStart(log, records.logStartOffset());
-        }
-        isAccepted = true;
         isFreshCopy |= log.view().logStartOffset() == log.view().endOffset();
         // Tombstones wait for every replica, but not for one that lost them or was added later.
         if (!isFreshCopy && ExpiryMark.isOnAny(records.batches())) {
@@ -226,17 +217,6 @@ final class FollowerAppends {
         }
         followOffsets(log, records);
         whenDurable(log, UpTo::new, done);
-    }
-
-    /** Whether an open transaction may consist of uncommitted records, which no marker will end. */
-    boolean mayHaveLostTransaction(PartitionLog log) {
-        LogView view = log.view();
-        return !isAccepted && view.logStartOffset() < view.endOffset() && hasOpenTransaction(log);
-    }
-
-    static boolean hasOpenTransaction(PartitionLog log) {
-        return log.view().firstOpenTransactionOffset() >= 0
-                && log.activeProducers().stream().anyMatch(each -> each.txnFirstOffset() >= 0);
     }
 
     private void followOffsets(PartitionLog log, LeaderResponse.Records records) {

@@ -504,8 +504,7 @@ public final class Partition {
             PartitionTier known = activeTier();
             if (known != null
                     && log != null
-                    && known.verify(log, response, followerAppends)
-                            instanceof LeaderResponse.OutOfRange outside) {
+                    && known.verify(log, response) instanceof LeaderResponse.OutOfRange outside) {
                 LogView before = log.view();
                 var _ =
                         known.restart(outside)

@@ -113,14 +113,13 @@ final class PartitionTier {
     }
 
     /**
-     * A leader cannot compare a follower's log that ends exactly where its own begins. If the tier
-     * does not confirm that log either, it counts as out of range: its producer state may come from
-     * records that were never committed, and its open transactions may never end.
+     * Repeats {@link ReplicaRead#isUnconfirmed} with the tier, because the leader does not check an
+     * empty log, and a leader of an earlier version checks none.
      */
-    LeaderResponse verify(PartitionLog log, LeaderResponse response, FollowerAppends follower) {
+    LeaderResponse verify(PartitionLog log, LeaderResponse response) {
         return response instanceof LeaderResponse.Records records
                         && records.logStartOffset() == log.view().endOffset()
-                        && (isUnconfirmed(log, image()) || follower.mayHaveLostTransaction(log))
+                        && isUnconfirmed(log, image())
                 ? new LeaderResponse.OutOfRange(records.logStartOffset())
                 : response;
     }
@@ -131,7 +130,11 @@ final class PartitionTier {
         if (tier.isEmpty() || endOffset > tier.endOffset()) {
             return false;
         }
-        return FollowerAppends.hasOpenTransaction(log)
+        boolean hasOpenTransaction =
+                view.firstOpenTransactionOffset() >= 0
+                        && log.activeProducers().stream()
+                                .anyMatch(each -> each.txnFirstOffset() >= 0);
+        return hasOpenTransaction
                 || (view.logStartOffset() < endOffset
                         && (endOffset < tier.endOffset() || contradicts(view, tier)));
     }

@@ -2,6 +2,8 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.replication.EpochComparison;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TierImage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,26 @@ public record ReplicaRead(
         return leaderEpochEnd == null
                 ? new Matches(view.log().endOffset())
                 : new Diverges(leaderEpochEnd);
+    }
+
+    /**
+     * Whether the follower's log ends exactly where the leader's begins, and nothing shows that its
+     * last records were committed. It then counts as out of range: with their producer state, it
+     * could acknowledge a retry without storing it, or keep a transaction open forever.
+     */
+    public boolean isUnconfirmed(PartitionView view, PartitionImage assigned) {
+        if (fetchOffset != view.log().logStartOffset()
+                || logStartOffset >= fetchOffset
+                || lastFetchedEpoch < 0
+                // An eligible replica has all committed records, which include the deleted ones.
+                || assigned.isEligible(replicaId)) {
+            return false;
+        }
+        TierImage tier = view.tier();
+        return lastFetchedEpoch != view.log().leaderEpochs().epochOf(fetchOffset)
+                && (tier.isEmpty()
+                        || tier.endOffset() != fetchOffset
+                        || tier.lastEpoch() != lastFetchedEpoch);
     }
 
     /**

@@ -8,13 +8,9 @@ import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.protocol.records.BatchHeader;
-import io.taffrail.protocol.records.BatchWriter;
-import io.taffrail.protocol.records.Compression;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,56 +118,6 @@ class FollowerAppendsTest {
         take(new LeaderResponse.Diverges(new EpochEnd(1, 5)));
 
         assertThat(disputedOffset).as("the leader may have reused offsets 5 to 7").isEqualTo(5);
-    }
-
-    @Test
-    void anOpenTransactionIsDroppedIfANewLeaderHasDeletedAllOfTheLog() {
-        takeOpenTransactionAt(3);
-        following.begin(0, 2);
-
-        take(new LeaderResponse.Records(TestLog.batch(4, 2, 2), 6, 4));
-
-        assertThat(log.view().endOffset()).isEqualTo(6);
-        assertThat(log.view().firstOpenTransactionOffset()).isEqualTo(-1);
-    }
-
-    @Test
-    void anOpenTransactionStaysWhileTheLeaderCanCompareTheLastRecord() {
-        takeOpenTransactionAt(3);
-        take(records(4, 1, 1));
-        following.begin(0, 2);
-
-        take(new LeaderResponse.Records(ByteBuffer.allocate(0), 5, 4));
-
-        assertThat(log.view().logStartOffset()).isEqualTo(4);
-        assertThat(log.view().firstOpenTransactionOffset()).isEqualTo(3);
-    }
-
-    @Test
-    void aPurgeLeavesTheProducersOfAFollowerThatIsInSync() {
-        takeOpenTransactionAt(3);
-
-        take(new LeaderResponse.Records(ByteBuffer.allocate(0), 4, 4));
-
-        assertThat(log.view().logStartOffset()).isEqualTo(4);
-        assertThat(log.activeProducers()).hasSize(1);
-        assertThat(log.view().firstOpenTransactionOffset()).isEqualTo(3);
-    }
-
-    private void takeOpenTransactionAt(int offset) {
-        take(records(0, offset, 1));
-        var writer =
-                new BatchWriter(Compression.NONE, 1 << 10)
-                        .producer(7, (short) 0, 0)
-                        .transactional();
-        writer.append(0, null, new byte[1], List.of());
-        ByteBuffer batch = writer.build();
-        var header = new BatchHeader().wrap(batch, 0);
-        header.baseOffset(offset);
-        header.partitionLeaderEpoch(1);
-        take(new LeaderResponse.Records(batch, 0, 0));
-        store.runHeld();
-        assertThat(log.view().firstOpenTransactionOffset()).isEqualTo(offset);
     }
 
     private CompletableFuture<FollowResult> take(LeaderResponse response) {

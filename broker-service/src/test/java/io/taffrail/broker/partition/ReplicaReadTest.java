@@ -11,14 +11,19 @@ import io.taffrail.broker.replication.EpochComparison;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.kernel.metadata.PartitionImage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader of epoch 5 whose log holds offsets 0 to 9 of epoch 2 and 10 to 14 of epoch 5. */
 class ReplicaReadTest {
+
+    private static final PartitionImage ALONE =
+            PartitionImage.created(0, List.of(1, 2), List.of(1));
 
     @TempDir Path root;
     private PartitionLog log;
@@ -68,6 +73,39 @@ class ReplicaReadTest {
     void aBrokerThatIsNotAReplicaIsRejected() {
         assertThat(read(5, 5, 12).validate(leading(), false))
                 .isEqualTo(new Rejected(EpochComparison.NOT_SERVING));
+    }
+
+    @Test
+    void aLogThatEndsWhereTheLeadersBeginsIsConfirmedOnlyByTheSameEpoch() {
+        log.deleteRecordsBefore(12);
+
+        assertThat(read(5, 2, 12).isUnconfirmed(leading(), ALONE)).isTrue();
+        assertThat(read(5, 5, 12).isUnconfirmed(leading(), ALONE)).isFalse();
+    }
+
+    @Test
+    void aLogIsConfirmedWhileTheLeaderHasItsLastRecord() {
+        log.deleteRecordsBefore(9);
+
+        assertThat(read(5, 2, 10).isUnconfirmed(leading(), ALONE)).isFalse();
+    }
+
+    @Test
+    void aPurgeDoesNotRestartAReplicaThatCanBeElected() {
+        log.deleteRecordsBefore(10);
+        ReplicaRead read = read(5, 2, 10);
+
+        assertThat(read.isUnconfirmed(leading(), ALONE)).isTrue();
+        assertThat(read.isUnconfirmed(leading(), ALONE.withIsr(List.of(1, 2), List.of())))
+                .isFalse();
+        assertThat(read.isUnconfirmed(leading(), ALONE.withIsr(List.of(1), List.of(2)))).isFalse();
+    }
+
+    @Test
+    void aFollowerThatHasDeletedItsRecordsKeepsItsProducers() {
+        log.deleteRecordsBefore(10);
+
+        assertThat(new ReplicaRead(2, 7, 5, 2, 10, 10).isUnconfirmed(leading(), ALONE)).isFalse();
     }
 
     private Finding look(int leaderEpoch, int lastFetchedEpoch, long fetchOffset) {

@@ -123,7 +123,11 @@ final class TierOperator {
 
     /** Purges what the guide says, and returns whether no gap is left. */
     boolean closeGap(TierModel in) {
-        long offset = Math.min(in.gapEndOffset(), in.endOffset());
+        return purgeTo(in, Math.min(in.gapEndOffset(), in.endOffset()));
+    }
+
+    /** Requests the purge if necessary, and returns whether it is done. */
+    boolean purgeTo(TierModel in, long offset) {
         if (offset > in.mustStartAt()) {
             purge(in, offset);
         }

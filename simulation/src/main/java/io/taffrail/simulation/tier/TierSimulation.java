@@ -414,7 +414,7 @@ public final class TierSimulation {
         }
     }
 
-    /** The leader has no local record to compare, so only the tier shows the difference. */
+    /** The leader has no local record to compare, and after a purge no uploaded one either. */
     private void divergeToSameEnd(TierModel model) {
         operator.set(Map.of(TopicConfigs.MIN_INSYNC_REPLICAS, "1"));
         operator.reassign(model, operator.anyBrokers(2));
@@ -441,6 +441,9 @@ public final class TierSimulation {
                 () ->
                         stage.view(behind, model) instanceof PartitionView view
                                 && view.log().logStartOffset() == endOffset);
+        if (stage.oneIn(2)) {
+            await("the purge", () -> operator.purgeTo(model, endOffset));
+        }
         world.broker(former).start();
         settle();
         if (!allReplicas(model, view -> view.log().firstOpenTransactionOffset() < 0)) {

@@ -25,7 +25,7 @@ class TierPlantedBugsTest {
         "a restarted broker is a rival, , broker.tier.MarkReview, isRenewed, TRUE",
         "a broker uploads to another store, OTHER_STORE, broker.tier.Tiering, uploadObstacle, NOTHING",
         "the upload of a former leader is accepted, STALL_COMMITS, controller.decide.TierRules, isFromLeader, TRUE",
-        "a follower keeps a log that the tier does not confirm, SAME_END, broker.partition.PartitionTier, isUnconfirmed, NOTHING",
+        "a follower keeps a log that its leader cannot confirm, SAME_END, broker.partition.ReplicaRead, isUnconfirmed, NOTHING",
         "a failed object is committed, , broker.tier.Upload, keepStored, COMPLETED",
         "the index of a partial upload covers all of it, , broker.tier.Upload, rewind, COMPLETED",
     })
