@@ -80,8 +80,7 @@ public final class PositionHistory {
         if (last != null
                 && last.commitTimestampMs() > incompleteUntilMs
                 && next.commitTimestampMs() - last.commitTimestampMs() >= STAY_MS_MIN) {
-            Replaced slot =
-                    newestLast.size() < STAYS_MAX ? new Replaced() : newestLast.removeFirst();
+            Replaced slot = freeSlot(next.commitTimestampMs());
             slot.group = group.id();
             slot.topic = entry.partition().topic();
             slot.partition = entry.partition().partition();
@@ -91,6 +90,14 @@ public final class PositionHistory {
             slot.membersSinceMs = membersSinceMs(group.membership());
             newestLast.addLast(slot);
         }
+    }
+
+    private Replaced freeSlot(long nowMs) {
+        Replaced oldest = newestLast.peekFirst();
+        boolean isExpired = oldest != null && nowMs - oldest.untilMs >= KEPT_MS;
+        return isExpired || newestLast.size() >= STAYS_MAX
+                ? newestLast.removeFirst()
+                : new Replaced();
     }
 
     /** Call when compaction may have overtaken the load. */
