@@ -204,20 +204,42 @@ class FetchOperationTest {
         assertThat(deleted.get(10, TimeUnit.SECONDS)).isEqualTo(new RecordsDeleted.Done(5));
     }
 
+    @Test
+    void aFollowerOutsideTheIsrIsOutOfRangeIfItsLastRecordCannotBeCompared() throws Exception {
+        int formerEpoch = broker.leaderEpoch();
+        broker.leadAlone();
+        broker.append(8);
+        broker.partition().deleteRecordsBefore(8).get(10, TimeUnit.SECONDS);
+
+        var diverged = responseTo(new FetchPartition().setLastFetchedEpoch(formerEpoch), 0);
+        var restarted = responseTo(new FetchPartition(), 8);
+
+        assertThat(diverged.errorCode()).isEqualTo(Errors.OFFSET_OUT_OF_RANGE.code());
+        assertThat(diverged.logStartOffset()).isEqualTo(8);
+        assertThat(restarted.errorCode()).isEqualTo(Errors.NONE.code());
+    }
+
+    private FetchResponseData.PartitionData responseTo(FetchPartition requested, long startOffset)
+            throws Exception {
+        var response = follow(requested, 0, 0, startOffset, 0).get(10, TimeUnit.SECONDS);
+        return response.responses().getFirst().partitions().getFirst();
+    }
+
     private static long startOffsetIn(CompletableFuture<FetchResponseData> response)
             throws Exception {
         var topic = response.get(10, TimeUnit.SECONDS).responses().getFirst();
         return topic.partitions().getFirst().logStartOffset();
     }
 
-    /** The fetch of a follower that has eight records. */
     private CompletableFuture<FetchResponseData> follow(
             int sessionId, int sessionEpoch, long startOffset, int waitMs) {
-        var requested =
-                new FetchPartition()
-                        .setFetchOffset(8)
-                        .setLogStartOffset(startOffset)
-                        .setPartitionMaxBytes(1 << 20);
+        return follow(new FetchPartition(), sessionId, sessionEpoch, startOffset, waitMs);
+    }
+
+    /** The fetch of a follower that has eight records. */
+    private CompletableFuture<FetchResponseData> follow(
+            FetchPartition requested, int sessionId, int sessionEpoch, long startOffset, int waitMs) {
+        requested.setFetchOffset(8).setLogStartOffset(startOffset).setPartitionMaxBytes(1 << 20);
         var topic =
                 new FetchTopic()
                         .setTopicId(WireIds.wire(broker.partition().id().topicId()))

@@ -11,7 +11,9 @@ import io.taffrail.broker.replication.EpochComparison;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.tier.RemoteLog;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TierImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -106,6 +108,20 @@ class ReplicaReadTest {
         log.deleteRecordsBefore(10);
 
         assertThat(new ReplicaRead(2, 7, 5, 2, 10, 10).isUnconfirmed(leading(), ALONE)).isFalse();
+    }
+
+    @Test
+    void theTierConfirmsALogThatEndsWithItsLastRecord() {
+        log.deleteRecordsBefore(10);
+
+        assertThat(read(5, 2, 10).isUnconfirmed(uploadedTo(10, 2), ALONE)).isFalse();
+        assertThat(read(5, 2, 10).isUnconfirmed(uploadedTo(10, 3), ALONE)).isTrue();
+        assertThat(read(5, 2, 10).isUnconfirmed(uploadedTo(8, 2), ALONE)).isTrue();
+    }
+
+    private PartitionView uploadedTo(long endOffset, int lastEpoch) {
+        var tier = new TierImage(1, 0, endOffset, lastEpoch, new TierImage.Index(2, 0, 0), 0, 0, 0);
+        return leading().with(new RemoteLog(null, tier));
     }
 
     private Finding look(int leaderEpoch, int lastFetchedEpoch, long fetchOffset) {
