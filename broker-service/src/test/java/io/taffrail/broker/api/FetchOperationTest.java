@@ -238,7 +238,11 @@ class FetchOperationTest {
 
     /** The fetch of a follower that has eight records. */
     private CompletableFuture<FetchResponseData> follow(
-            FetchPartition requested, int sessionId, int sessionEpoch, long startOffset, int waitMs) {
+            FetchPartition requested,
+            int sessionId,
+            int sessionEpoch,
+            long startOffset,
+            int waitMs) {
         requested.setFetchOffset(8).setLogStartOffset(startOffset).setPartitionMaxBytes(1 << 20);
         var topic =
                 new FetchTopic()
