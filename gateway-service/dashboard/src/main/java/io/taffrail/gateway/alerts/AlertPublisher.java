@@ -9,8 +9,6 @@ import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.PartitionWriter;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
-import io.taffrail.gateway.clusterclient.Read;
-import io.taffrail.gateway.clusterclient.ReadCursor;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -18,8 +16,6 @@ import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
-import io.taffrail.protocol.records.CorruptBatchException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -35,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class AlertPublisher {
 
     private static final int TIMEOUT_MS = 5_000;
-    private static final int BYTES_MAX = 1 << 20;
 
     /** Above this limit, problems are not checked until the topic accepts writes again. */
     private static final int UNSENT_MAX = 1_000;
@@ -65,7 +60,7 @@ public final class AlertPublisher {
     private final Clock clock;
     private final Deque<AlertEvent> unsent = new ArrayDeque<>();
 
-    private @Nullable AlertStates states;
+    private @Nullable AlertLog log;
     private String topicId = "";
 
     public AlertPublisher(
@@ -94,7 +89,7 @@ public final class AlertPublisher {
         boolean isPublisher =
                 !image.gateways().isEmpty() && image.gateways().getFirst().id() == nodeId;
         if (!isPublisher || topic == null || !topic.id().toString().equals(topicId)) {
-            states = null;
+            log = null;
             unsent.clear();
         }
         if (!isPublisher) {
@@ -104,55 +99,30 @@ public final class AlertPublisher {
             var wanted = new NewTopic(partition.topic(), 1, (short) -1, Map.of(), SETTINGS);
             return errorOf(cluster.admin().createTopic(wanted, false));
         }
-        AlertStates known = states;
-        if (known == null) {
-            known = new AlertStates(delayMs);
-            Rejection error = replayInto(known);
+        AlertLog known = log;
+        if (known == null || !known.follow()) {
+            log = null;
+            known = new AlertLog(cluster.reader(), partition, new AlertStates(delayMs));
+            Rejection error = known.load();
             if (error != null) {
                 return error;
             }
-            states = known;
+            log = known;
             topicId = topic.id().toString();
         }
+        // These are newer than everything in the topic.
+        unsent.forEach(known.states()::replay);
         if (unsent.size() < UNSENT_MAX) {
-            unsent.addAll(known.observe(problems.get(), clock.now()));
+            unsent.addAll(known.states().observe(problems.get(), clock.now()));
         }
-        return send();
-    }
-
-    private @Nullable Rejection replayInto(AlertStates target) {
-        return switch (cluster.reader().offset(partition, PartitionReader.EARLIEST).join()) {
-            case CallResult.Success<Long>(var start) -> replayFrom(start, target);
-            case CallResult.Failure<Long>(var error) -> error;
-        };
-    }
-
-    private @Nullable Rejection replayFrom(long start, AlertStates target) {
-        var cursor = new ReadCursor(cluster.reader(), partition, start);
-        Read read = cursor.next(BYTES_MAX);
-        for (; read instanceof Read.Records records; read = cursor.next(BYTES_MAX)) {
-            try {
-                records.forEach(record -> {
-                    ByteBuffer value = record.value();
-                    AlertEvent event =
-                            value == null || value.remaining() > BYTES_MAX
-                                    ? null
-                                    : AlertEvent.parse(UTF_8.decode(value).toString());
-                    if (event != null) {
-                        target.replay(event);
-                    }
-                    return true;
-                });
-            } catch (CorruptBatchException e) {
-                return Read.corrupt(e);
-            }
-        }
-        return read instanceof Read.Failure failure ? failure.why() : null;
+        Rejection error = send();
+        known.readAhead();
+        return error;
     }
 
     private @Nullable Rejection send() {
         for (AlertEvent event = unsent.peek(); event != null; event = unsent.peek()) {
-            var batch = new BatchWriter(Compression.NONE, BYTES_MAX);
+            var batch = new BatchWriter(Compression.NONE, AlertLog.BYTES_MAX);
             batch.append(
                     clock.nowMs(), event.alert().id().getBytes(UTF_8), event.toJson(), List.of());
             Rejection error =
