@@ -51,7 +51,7 @@ public record RemoteLog(RemotePartition partition, TierImage tier, boolean mayDo
         return tier.isEmpty()
                 ? TierIndex.EMPTY
                 : partition.index(
-                        ObjectName.indexOf(tier), tier.index().lengthBytes(), mayDownload);
+                        tier, ObjectName.indexOf(tier), tier.index().lengthBytes(), mayDownload);
     }
 
     /** The pages and blocks of the index that are not entirely deleted. */
@@ -63,7 +63,7 @@ public record RemoteLog(RemotePartition partition, TierImage tier, boolean mayDo
     List<Extent> blocksOf(Extent extent) throws IOException {
         return extent.isPage()
                 ? Extent.from(
-                        partition.index(extent.object(), extent.length(), mayDownload).extents(),
+                        partition.index(tier, extent.object(), extent.length(), mayDownload).extents(),
                         tier.startOffset())
                 : List.of(extent);
     }
@@ -99,7 +99,7 @@ public record RemoteLog(RemotePartition partition, TierImage tier, boolean mayDo
                             !blocks.isEmpty()
                                     || !partition.wasDeletedBeforeUploads(localStartOffset)));
         }
-        return partition.block(blocks.getFirst(), mayDownload);
+        return partition.block(tier, blocks.getFirst(), mayDownload);
     }
 
     /**
@@ -136,7 +136,7 @@ public record RemoteLog(RemotePartition partition, TierImage tier, boolean mayDo
     }
 
     private Block searched(Extent extent) throws IOException {
-        Block block = partition.block(extent, mayDownload);
+        Block block = partition.block(tier, extent, mayDownload);
         partition.release(extent);
         return block;
     }

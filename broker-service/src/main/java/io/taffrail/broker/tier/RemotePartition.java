@@ -32,6 +32,9 @@ public final class RemotePartition {
      */
     private volatile long startBeforeUploads;
 
+    /** Null until the tier first changes. */
+    private volatile @Nullable TierImage current;
+
     private record Finished(long startOffset, long atNs) {}
 
     /** The blocks that were recently read to their end, by end offset, oldest first. */
@@ -73,19 +76,20 @@ public final class RemotePartition {
     }
 
     /** Readers remember the entry that they need, so the memory is free for others at once. */
-    TierIndex index(ObjectName object, int length, boolean mayDownload) throws IOException {
+    TierIndex index(TierImage in, ObjectName object, int length, boolean mayDownload)
+            throws IOException {
         Download<TierIndex> download = downloads.index(folder, object, length);
-        TierIndex index = get(downloads.indexes, download, mayDownload);
+        TierIndex index = get(in, downloads.indexes, download, mayDownload);
         downloads.indexes.onConsumed(download.part());
         return index;
     }
 
-    Block block(Extent extent, boolean mayDownload) throws IOException {
-        Block block = get(downloads.blocks, downloads.block(folder, extent), mayDownload).open();
-        return block != null ? block : block(extent, mayDownload);
+    Block block(TierImage in, Extent extent, boolean mayDownload) throws IOException {
+        Block block = get(in, downloads.blocks, downloads.block(folder, extent), mayDownload).open();
+        return block != null ? block : block(in, extent, mayDownload);
     }
 
-    private <V> V get(DownloadCache<V> cache, Download<V> download, boolean mayDownload)
+    private <V> V get(TierImage in, DownloadCache<V> cache, Download<V> download, boolean mayDownload)
             throws IOException {
         try {
             V value =
@@ -97,7 +101,8 @@ public final class RemotePartition {
             }
             return value;
         } catch (RemoteStorageException e) {
-            throw downloads.reported(name, e);
+            // A job can outlive its tier, whose objects a later leader may have deleted.
+            throw current == null || in.equals(current) ? downloads.reported(name, e) : e;
         }
     }
 
@@ -192,8 +197,9 @@ public final class RemotePartition {
         downloads.blocks.onConsumed(downloads.block(folder, block).part());
     }
 
-    /** Evicts the objects that the new tier no longer uses from the caches. */
+    /** Call when the tier changes. Evicts the objects that it no longer uses from the caches. */
     public void forget(TierImage before, TierImage after) {
+        current = after;
         if (before.isEmpty()) {
             return;
         }

@@ -225,6 +225,21 @@ class RemoteLogTest {
         });
     }
 
+    @Test
+    void aMissingObjectIsReportedOnlyIfTheCurrentTierNeedsIt() {
+        TierImage tier = new TierFixture(pagesOf(2), LARGE_POOL).upload(0, logOf(3)).tier();
+        var store = new TierFixture(pagesOf(2), LARGE_POOL);
+        var remote = new RemoteLog(store.partition(0), tier);
+
+        remote.partition().forget(tier, TierImage.NONE);
+        assertThatThrownBy(() -> store.read(remote, 0)).hasMessageContaining("is missing");
+        assertThat(store.tiering.counters().unreadable()).isZero();
+
+        remote.partition().forget(TierImage.NONE, tier);
+        assertThatThrownBy(() -> store.read(remote, 0)).hasMessageContaining("is missing");
+        assertThat(store.tiering.counters().unreadable()).isPositive();
+    }
+
     private static void assertUnreadable(TierFixture store, TierImage tier, String message) {
         var remote = new RemoteLog(store.partition(0), tier);
         assertThatThrownBy(
