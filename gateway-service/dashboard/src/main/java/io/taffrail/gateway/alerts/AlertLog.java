@@ -3,6 +3,7 @@ package io.taffrail.gateway.alerts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
@@ -58,10 +59,16 @@ final class AlertLog {
         return read instanceof Read.Failure failure ? failure.why() : null;
     }
 
-    /** Starts the next read. Nothing waits for it, because the leader may be the problem. */
-    void readAhead() {
+    /**
+     * Starts the next read. Nothing waits for it, because the leader may be the problem. Without a
+     * controller it reads nothing, or a replaced publisher would keep reversing its successor.
+     */
+    void readAhead(ClusterMetadata metadata) {
         if (pending == null) {
-            pending = cursor.read(BYTES_MAX, 0);
+            var nothing = CompletableFuture.<Read>completedFuture(new Read.CaughtUp());
+            pending =
+                    metadata.refresh()
+                            .thenCompose(isFresh -> isFresh ? cursor.read(BYTES_MAX, 0) : nothing);
         }
     }
 
@@ -72,11 +79,12 @@ final class AlertLog {
             return true;
         }
         pending = null;
-        return switch (read.join()) {
-            case Read.Records records -> apply(records) == null;
-            case Read.OutOfRange _ -> false;
-            default -> true;
-        };
+        Read result = read.join();
+        if (result instanceof Read.Records records) {
+            // Only a user can have written an unreadable batch, and it must not stop the alerts.
+            var _ = apply(records);
+        }
+        return !(result instanceof Read.OutOfRange);
     }
 
     private @Nullable Rejection apply(Read.Records records) {

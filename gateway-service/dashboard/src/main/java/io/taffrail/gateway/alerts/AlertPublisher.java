@@ -110,13 +110,13 @@ public final class AlertPublisher {
             log = known;
             topicId = topic.id().toString();
         }
-        // These are newer than everything in the topic.
+        // These will follow everything that is in the topic.
         unsent.forEach(known.states()::replay);
         if (unsent.size() < UNSENT_MAX) {
             unsent.addAll(known.states().observe(problems.get(), clock.now()));
         }
         Rejection error = send();
-        known.readAhead();
+        known.readAhead(cluster.metadata());
         return error;
     }
 

@@ -28,6 +28,7 @@ final class AlertStates {
             firing.put(event.alert().id(), event);
         } else {
             firing.remove(event.alert().id());
+            absentSince.remove(event.alert().id());
         }
     }
 
@@ -46,7 +47,6 @@ final class AlertStates {
             }
             Moment ended = absentSince.computeIfAbsent(id, _ -> now);
             if (now.msSince(ended) >= delayMs) {
-                absentSince.remove(id);
                 // The clock may have been set back since the alert began.
                 long endedMs = Math.max(open.startedMs(), ended.wallMs());
                 events.add(new AlertEvent(open.alert(), open.startedMs(), endedMs));

@@ -3,11 +3,16 @@ package io.taffrail.gateway.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,12 +62,47 @@ class AlertPublisherTest {
         assertThat(cluster.endOffset(ALERTS)).as("the alert is firing").isEqualTo(3);
     }
 
+    @Test
+    void aPublisherWithoutAControllerDoesNotReverseItsSuccessor() {
+        AlertPublisher isolated = publisher(withoutController(), DOWN);
+        AlertPublisher successor = publisherThatSees();
+        assertThat(isolated.check()).isNull();
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(successor.check()).isNull();
+            assertThat(isolated.check()).isNull();
+            assertThat(cluster.endOffset(ALERTS)).isEqualTo(2);
+        }
+    }
+
+    private ClusterMetadata withoutController() {
+        MetadataImage last = cluster.image();
+        return new ClusterMetadata() {
+            @Override
+            public MetadataImage image() {
+                return last;
+            }
+
+            @Override
+            public void listen(Consumer<MetadataImage> listener) {}
+
+            @Override
+            public CompletableFuture<Boolean> await(Predicate<MetadataImage> wanted, long ms) {
+                return CompletableFuture.completedFuture(wanted.test(last));
+            }
+        };
+    }
+
     private AlertPublisher publisherThatSees(Alert... present) {
+        return publisher(cluster, present);
+    }
+
+    private AlertPublisher publisher(ClusterMetadata metadata, Alert... present) {
         return new AlertPublisher(
                 NodeRole.FIRST_GATEWAY_ID,
                 ALERTS.topic(),
                 0,
-                new AlertPublisher.Cluster(cluster, cluster, cluster, cluster),
+                new AlertPublisher.Cluster(metadata, cluster, cluster, cluster),
                 () -> new Observation(List.of(present), _ -> true),
                 Clock.system());
     }

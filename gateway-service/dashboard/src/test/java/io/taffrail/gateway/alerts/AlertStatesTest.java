@@ -46,6 +46,17 @@ class AlertStatesTest {
     }
 
     @Test
+    void aResolutionByAnotherPublisherDoesNotShortenTheNextDelay() {
+        states.replay(new AlertEvent(FULL, 0, null));
+        assertThat(states.observe(ABSENT, at(10))).isEmpty();
+        states.replay(new AlertEvent(FULL, 0, 10L));
+
+        states.replay(new AlertEvent(FULL, 90, null));
+
+        assertThat(states.observe(ABSENT, at(100))).isEmpty();
+    }
+
+    @Test
     void aSuccessorResolvesAnAlertOnlyAfterItHasCheckedTheSubject() {
         states.replay(AlertEvent.parse(new String(new AlertEvent(FULL, 5, null).toJson(), UTF_8)));
         assertThat(states.observe(ABSENT, at(100))).isEmpty();
