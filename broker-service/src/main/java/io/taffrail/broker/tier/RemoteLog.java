@@ -63,7 +63,9 @@ public record RemoteLog(RemotePartition partition, TierImage tier, boolean mayDo
     List<Extent> blocksOf(Extent extent) throws IOException {
         return extent.isPage()
                 ? Extent.from(
-                        partition.index(tier, extent.object(), extent.length(), mayDownload).extents(),
+                        partition
+                                .index(tier, extent.object(), extent.length(), mayDownload)
+                                .extents(),
                         tier.startOffset())
                 : List.of(extent);
     }

@@ -85,11 +85,13 @@ public final class RemotePartition {
     }
 
     Block block(TierImage in, Extent extent, boolean mayDownload) throws IOException {
-        Block block = get(in, downloads.blocks, downloads.block(folder, extent), mayDownload).open();
+        Block block =
+                get(in, downloads.blocks, downloads.block(folder, extent), mayDownload).open();
         return block != null ? block : block(in, extent, mayDownload);
     }
 
-    private <V> V get(TierImage in, DownloadCache<V> cache, Download<V> download, boolean mayDownload)
+    private <V> V get(
+            TierImage in, DownloadCache<V> cache, Download<V> download, boolean mayDownload)
             throws IOException {
         try {
             V value =
