@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -13,7 +12,7 @@ import java.util.UUID;
  *
  * @param seenMs when each mark of the last listing was first seen
  * @param firstSequences for each unregistered process, its newest mark in the first listing that
- *     showed it as such
+ *     began after it was known as such, or {@link #NOT_LISTED}
  * @param obsolete the marks to remove
  */
 record MarkReview(
@@ -25,6 +24,9 @@ record MarkReview(
     static final MarkReview NONE = new MarkReview(Map.of(), Map.of(), Verdict.UNKNOWN, List.of());
 
     private static final int STALE_INTERVALS = 4;
+
+    /** The process may have been registered during the last listing, and for long afterwards. */
+    private static final long NOT_LISTED = -1;
 
     enum Verdict {
         /** Only this cluster uses the folder, so its unused objects may be deleted. */
@@ -73,10 +75,9 @@ record MarkReview(
             hasStranger |= isStranger;
             Long first = firstSequences.get(mark.incarnationId());
             if (isStranger && (first != null || round.isCurrent)) {
-                sequences.merge(
-                        mark.incarnationId(),
-                        Objects.requireNonNullElse(first, mark.sequence()),
-                        Math::max);
+                long sequence =
+                        first == null ? NOT_LISTED : first == NOT_LISTED ? mark.sequence() : first;
+                sequences.merge(mark.incarnationId(), sequence, Math::max);
             }
             if (round.isCurrent
                     && isStranger
@@ -95,9 +96,8 @@ record MarkReview(
      * cluster's.
      */
     private boolean isRenewed(BrokerMark mark) {
-        return mark.sequence()
-                > firstSequences.getOrDefault(mark.incarnationId(), mark.sequence())
-                        + STALE_INTERVALS;
+        long first = firstSequences.getOrDefault(mark.incarnationId(), NOT_LISTED);
+        return first != NOT_LISTED && mark.sequence() > first + STALE_INTERVALS;
     }
 
     private static Verdict verdict(Round round, boolean hasCopy, boolean hasStranger) {
