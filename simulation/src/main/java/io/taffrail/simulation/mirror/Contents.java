@@ -55,6 +55,8 @@ record Contents(
         Run run = site.newRun(1_000);
         var router = new Router(sockets, run);
         router.metadata();
+        // First, because retention moves the queue's start together with the log's.
+        long queued = router.retry("read the queue", () -> queued(sockets, router, partition));
         var logs = new Logs(router);
         long endOffset = logs.highWatermark(partition);
         NavigableMap<Long, Entry> records = new TreeMap<>();
@@ -69,7 +71,6 @@ record Contents(
                         "read the group",
                         run.limits().timeoutMs(),
                         () -> committed(site, sockets, partition));
-        long queued = router.retry("read the queue", () -> queued(sockets, router, partition));
         return new Contents(
                 startOffset, endOffset, records.tailMap(startOffset, true), committed, queued);
     }
