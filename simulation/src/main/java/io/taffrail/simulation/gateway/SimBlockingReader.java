@@ -5,12 +5,19 @@ import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.runtime.Sleeper;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** A gateway's client for code that blocks on its responses. */
-record SimBlockingReader(SimGateway gateway, SimThreads threads) implements PartitionReader {
+record SimBlockingReader(SimGateway gateway, SimThreads threads, List<Object> kept)
+        implements PartitionReader {
+
+    SimBlockingReader(SimGateway gateway, SimThreads threads) {
+        this(gateway, threads, new ArrayList<>());
+    }
 
     @Override
     public CompletableFuture<CallResult<Fetched>> fetch(
@@ -41,5 +48,10 @@ record SimBlockingReader(SimGateway gateway, SimThreads threads) implements Part
     @Override
     public Sleeper sleeper() {
         return threads.of(gateway.process);
+    }
+
+    @Override
+    public void onWeaklyCached(Object value) {
+        kept.add(value);
     }
 }

@@ -74,4 +74,9 @@ record IsolatedReader(PartitionReader reader, Isolation isolation) implements Pa
     public Sleeper sleeper() {
         return reader.sleeper();
     }
+
+    @Override
+    public void onWeaklyCached(Object value) {
+        reader.onWeaklyCached(value);
+    }
 }

@@ -117,6 +117,9 @@ public interface PartitionReader {
         return Sleeper.SYSTEM;
     }
 
+    /** Receives what readers cache weakly. A simulation keeps it, so that its runs repeat. */
+    default void onWeaklyCached(Object value) {}
+
     /** Returns a reader that uses the given isolation level for every request. */
     default PartitionReader of(Isolation isolation) {
         return new IsolatedReader(this, isolation);

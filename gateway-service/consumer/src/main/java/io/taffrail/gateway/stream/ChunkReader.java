@@ -98,8 +98,10 @@ public final class ChunkReader implements AutoCloseable {
 
     private CallResult<Optional<FetchedChunk>> verify(Read.Records records) {
         try {
-            FetchedChunk chunk = FetchedChunk.of(records, schemas);
+            FetchedChunk chunk = 
+                    FetchedChunk.split(records, schemas, 1, reader::onWeaklyCached).getFirst();
             last = new WeakReference<>(chunk);
+            reader.onWeaklyCached(chunk);
             return CallResult.of(Optional.of(chunk));
         } catch (CorruptBatchException e) {
             return CallResult.failure(Read.corrupt(e));

@@ -164,7 +164,7 @@ final class SharedFetch {
         FetchedChunk[] added;
         try {
             added =
-                    FetchedChunk.split(records, schemas, CHUNKS_MAX, encodings::cache)
+                    FetchedChunk.split(records, schemas, CHUNKS_MAX, this::onEncoded)
                             .toArray(NO_CHUNKS);
         } catch (CorruptBatchException e) {
             fail(Read.corrupt(e));
@@ -185,6 +185,11 @@ final class SharedFetch {
         FetchedChunk[] after =
                 Arrays.copyOfRange(all, Math.min(firstKept(all), before.length), all.length);
         replace(after, after[0].firstOffset(), endOffset);
+    }
+
+    private void onEncoded(EncodedRecords records) {
+        encodings.cache(records);
+        reader.onWeaklyCached(records);
     }
 
     /**
