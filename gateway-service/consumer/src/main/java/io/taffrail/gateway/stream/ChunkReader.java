@@ -98,7 +98,7 @@ public final class ChunkReader implements AutoCloseable {
 
     private CallResult<Optional<FetchedChunk>> verify(Read.Records records) {
         try {
-            FetchedChunk chunk = 
+            FetchedChunk chunk =
                     FetchedChunk.split(records, schemas, 1, reader::onWeaklyCached).getFirst();
             last = new WeakReference<>(chunk);
             reader.onWeaklyCached(chunk);
