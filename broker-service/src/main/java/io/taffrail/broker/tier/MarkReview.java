@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -12,7 +13,7 @@ import java.util.UUID;
  *
  * @param seenMs when each mark of the last listing was first seen
  * @param firstSequences for each unregistered process, its newest mark in the first listing that
- *     began after it was known as such, or {@link #NOT_LISTED}
+ *     began when it was not registered
  * @param obsolete the marks to remove
  */
 record MarkReview(
@@ -24,9 +25,6 @@ record MarkReview(
     static final MarkReview NONE = new MarkReview(Map.of(), Map.of(), Verdict.UNKNOWN, List.of());
 
     private static final int STALE_INTERVALS = 4;
-
-    /** The process may have been registered during the last listing, and for long afterwards. */
-    private static final long NOT_LISTED = -1;
 
     enum Verdict {
         /** Only this cluster uses the folder, so its unused objects may be deleted. */
@@ -40,13 +38,15 @@ record MarkReview(
 
     /**
      * @param own the mark that this process wrote before the listing
-     * @param isCurrent whether the metadata is newer than the listing
+     * @param before the metadata before the listing
+     * @param isCurrent whether {@code image} is newer than the listing
      * @param beganMs the stopwatch before the listing
      * @param endedMs the stopwatch after it
      */
     record Round(
             BrokerMark own,
             List<String> names,
+            MetadataImage before,
             MetadataImage image,
             boolean isCurrent,
             long beganMs,
@@ -74,10 +74,13 @@ record MarkReview(
             boolean isStranger = !mark.isRegistered(round.image);
             hasStranger |= isStranger;
             Long first = firstSequences.get(mark.incarnationId());
-            if (isStranger && (first != null || round.isCurrent)) {
-                long sequence =
-                        first == null ? NOT_LISTED : first == NOT_LISTED ? mark.sequence() : first;
-                sequences.merge(mark.incarnationId(), sequence, Math::max);
+            // A process that was registered before the listing may have run for long after it.
+            if (isStranger
+                    && (first != null || (round.isCurrent && !mark.isRegistered(round.before)))) {
+                sequences.merge(
+                        mark.incarnationId(),
+                        Objects.requireNonNullElse(first, mark.sequence()),
+                        Math::max);
             }
             if (round.isCurrent
                     && isStranger
@@ -96,8 +99,9 @@ record MarkReview(
      * cluster's.
      */
     private boolean isRenewed(BrokerMark mark) {
-        long first = firstSequences.getOrDefault(mark.incarnationId(), NOT_LISTED);
-        return first != NOT_LISTED && mark.sequence() > first + STALE_INTERVALS;
+        return mark.sequence()
+                > firstSequences.getOrDefault(mark.incarnationId(), mark.sequence())
+                        + STALE_INTERVALS;
     }
 
     private static Verdict verdict(Round round, boolean hasCopy, boolean hasStranger) {

@@ -32,12 +32,16 @@ class MarkReviewTest {
                             2);
 
     private static MetadataImage registered(int id, MetadataImage image) {
+        return registered(id, id, image);
+    }
+
+    private static MetadataImage registered(int id, int process, MetadataImage image) {
         var node =
                 new NodeImage(
                         id,
                         NodeRole.BROKER,
                         id,
-                        new UUID(0, id),
+                        new UUID(0, process),
                         List.of(),
                         null,
                         false,
@@ -82,11 +86,11 @@ class MarkReviewTest {
         "a predecessor after four intervals, s0;s0;s0;s0;s0, UNKNOWN, ''",
         "a predecessor after five intervals, s0;s0;s0;s0;s0;s0, UNKNOWN, s0",
         "a predecessor that is gone, s0;-, ALONE, ''",
-        "a predecessor with leftovers, s0 s9;s0 s9;s0 s9, UNKNOWN, ''",
-        "a predecessor's last marks, s0;s0;s4, UNKNOWN, ''",
-        "a predecessor that was replaced long after a listing, s0;s9;s9, UNKNOWN, ''",
-        "a stranger that goes on, s0;s1;s6, COPY_FOUND, ''",
-        "a stranger that was first seen without a controller, behind s0;s1;s6, UNKNOWN, ''",
+        "a predecessor with leftovers, s0 s9;s0 s9, UNKNOWN, ''",
+        "a predecessor's last marks, s0;s4, UNKNOWN, ''",
+        "a predecessor that was replaced long after a listing, replaced s0;s9;s9, UNKNOWN, ''",
+        "a stranger that goes on, s0;s5, COPY_FOUND, ''",
+        "a stranger that was first seen without a controller, behind s0;s5, UNKNOWN, ''",
         "a foreign history, f0, COPY_FOUND, ''",
         "a foreign mark is never removed, f0;f0;f0;f0;f0;f0, COPY_FOUND, ''",
         "a copy that is gone before it is recorded, f0;-, COPY_FOUND, ''",
@@ -105,10 +109,12 @@ class MarkReviewTest {
             if (!words.contains("unlisted")) {
                 names.add(own.toString());
             }
+            MetadataImage before =
+                    words.contains("replaced") ? registered(2, 9, MetadataImage.EMPTY) : IMAGE;
             review =
                     review.next(
                             new MarkReview.Round(
-                                    own, names, IMAGE, !words.contains("behind"), nowMs, nowMs));
+                                    own, names, before, IMAGE, !words.contains("behind"), nowMs, nowMs));
             nowMs += INTERVAL_MS;
         }
 
