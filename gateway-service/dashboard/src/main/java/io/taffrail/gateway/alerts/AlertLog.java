@@ -81,7 +81,7 @@ final class AlertLog {
         pending = null;
         Read result = read.join();
         if (result instanceof Read.Records records) {
-            // Only a user can have written an unreadable batch, and it must not stop the alerts.
+            // An unreadable batch must not stop a running publisher.
             var _ = apply(records);
         }
         return !(result instanceof Read.OutOfRange);

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Decides when alerts fire and resolve: after a change has lasted for a delay. Deterministic,
@@ -16,7 +17,13 @@ final class AlertStates {
     private final long delayMs;
     private final Map<String, AlertEvent> firing = new LinkedHashMap<>();
     private final Map<String, Moment> presentSince = new HashMap<>();
-    private final Map<String, Moment> absentSince = new HashMap<>();
+    private final Map<Occurrence, Moment> absentSince = new HashMap<>();
+
+    private record Occurrence(String id, long startedMs) {
+        static Occurrence of(AlertEvent event) {
+            return new Occurrence(event.alert().id(), event.startedMs());
+        }
+    }
 
     AlertStates(long delayMs) {
         this.delayMs = delayMs;
@@ -28,7 +35,6 @@ final class AlertStates {
             firing.put(event.alert().id(), event);
         } else {
             firing.remove(event.alert().id());
-            absentSince.remove(event.alert().id());
         }
     }
 
@@ -37,15 +43,18 @@ final class AlertStates {
         Map<String, Alert> present = new LinkedHashMap<>();
         observation.present().forEach(alert -> present.putIfAbsent(alert.id(), alert));
         presentSince.keySet().retainAll(present.keySet());
+        absentSince
+                .keySet()
+                .retainAll(firing.values().stream().map(Occurrence::of).collect(Collectors.toSet()));
 
         List<AlertEvent> events = new ArrayList<>();
         for (AlertEvent open : firing.values()) {
             String id = open.alert().id();
             if (present.containsKey(id) || !observation.isMeasured().test(open.alert())) {
-                absentSince.remove(id);
+                absentSince.remove(Occurrence.of(open));
                 continue;
             }
-            Moment ended = absentSince.computeIfAbsent(id, _ -> now);
+            Moment ended = absentSince.computeIfAbsent(Occurrence.of(open), _ -> now);
             if (now.msSince(ended) >= delayMs) {
                 // The clock may have been set back since the alert began.
                 long endedMs = Math.max(open.startedMs(), ended.wallMs());

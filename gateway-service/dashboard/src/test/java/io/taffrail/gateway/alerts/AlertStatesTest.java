@@ -57,6 +57,17 @@ class AlertStatesTest {
     }
 
     @Test
+    void anAlertResolvesWhileItsEarlierEventsAreReplayed() {
+        var unsent = List.of(new AlertEvent(FULL, 0, 10L), new AlertEvent(FULL, 90, null));
+
+        unsent.forEach(states::replay);
+        assertThat(states.observe(ABSENT, at(100))).isEmpty();
+        unsent.forEach(states::replay);
+
+        assertThat(states.observe(ABSENT, at(130))).containsExactly(new AlertEvent(FULL, 90, 100L));
+    }
+
+    @Test
     void aSuccessorResolvesAnAlertOnlyAfterItHasCheckedTheSubject() {
         states.replay(AlertEvent.parse(new String(new AlertEvent(FULL, 5, null).toJson(), UTF_8)));
         assertThat(states.observe(ABSENT, at(100))).isEmpty();
