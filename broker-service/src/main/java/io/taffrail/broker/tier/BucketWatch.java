@@ -100,7 +100,8 @@ final class BucketWatch {
                         .thenComposeAsync(
                                 isCurrent ->
                                         deleteAll(
-                                                FOLDER, onListed(mark, names, image, isCurrent, begunMs)),
+                                                FOLDER,
+                                                onListed(mark, names, image, isCurrent, begunMs)),
                                 loop::execute)
                         .thenComposeAsync(_ -> recordCopy(mark), loop)
                         .whenCompleteAsync(
@@ -130,7 +131,11 @@ final class BucketWatch {
      * @return the marks to remove
      */
     private List<String> onListed(
-            BrokerMark own, List<String> names, MetadataImage before, boolean isCurrent, long begunMs) {
+            BrokerMark own,
+            List<String> names,
+            MetadataImage before,
+            boolean isCurrent,
+            long begunMs) {
         review =
                 review.next(
                         new MarkReview.Round(

@@ -114,7 +114,13 @@ class MarkReviewTest {
             review =
                     review.next(
                             new MarkReview.Round(
-                                    own, names, before, IMAGE, !words.contains("behind"), nowMs, nowMs));
+                                    own,
+                                    names,
+                                    before,
+                                    IMAGE,
+                                    !words.contains("behind"),
+                                    nowMs,
+                                    nowMs));
             nowMs += INTERVAL_MS;
         }
 

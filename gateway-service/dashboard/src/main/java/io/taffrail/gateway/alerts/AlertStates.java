@@ -45,7 +45,8 @@ final class AlertStates {
         presentSince.keySet().retainAll(present.keySet());
         absentSince
                 .keySet()
-                .retainAll(firing.values().stream().map(Occurrence::of).collect(Collectors.toSet()));
+                .retainAll(
+                        firing.values().stream().map(Occurrence::of).collect(Collectors.toSet()));
 
         List<AlertEvent> events = new ArrayList<>();
         for (AlertEvent open : firing.values()) {
