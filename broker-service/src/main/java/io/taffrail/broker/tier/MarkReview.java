@@ -1,19 +1,21 @@
 package io.taffrail.broker.tier;
 
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the listings of the brokers' marks show about copies of the cluster. Pure.
  *
  * @param seenMs when each mark of the last listing was first seen
- * @param firstSequences for each unregistered process, its newest mark in the first listing that
- *     began when it was not registered
+ * @param firstSequences for each unregistered process, its newest mark in the first listing
+ *     during which its broker did not restart
  * @param obsolete the marks to remove
  */
 record MarkReview(
@@ -50,7 +52,18 @@ record MarkReview(
             MetadataImage image,
             boolean isCurrent,
             long beganMs,
-            long endedMs) {}
+            long endedMs) {
+
+        /** Whether the same process of a broker, or none, was registered throughout the round. */
+        boolean keptProcess(int brokerId) {
+            return isCurrent && Objects.equals(process(before, brokerId), process(image, brokerId));
+        }
+
+        private static @Nullable UUID process(MetadataImage metadata, int brokerId) {
+            NodeImage node = metadata.node(brokerId);
+            return node == null ? null : node.incarnationId();
+        }
+    }
 
     MarkReview next(Round round) {
         var seen = new HashMap<String, Long>();
@@ -74,9 +87,9 @@ record MarkReview(
             boolean isStranger = !mark.isRegistered(round.image);
             hasStranger |= isStranger;
             Long first = firstSequences.get(mark.incarnationId());
-            // A process that was registered before the listing may have run for long after it.
-            if (isStranger
-                    && (first != null || (round.isCurrent && !mark.isRegistered(round.before)))) {
+            // If the broker restarted during the round, this process may have run for long after
+            // the listing.
+            if (isStranger && (first != null || round.keptProcess(mark.nodeId()))) {
                 sequences.merge(
                         mark.incarnationId(),
                         Objects.requireNonNullElse(first, mark.sequence()),

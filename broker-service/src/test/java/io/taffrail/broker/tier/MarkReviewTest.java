@@ -89,6 +89,8 @@ class MarkReviewTest {
         "a predecessor with leftovers, s0 s9;s0 s9, UNKNOWN, ''",
         "a predecessor's last marks, s0;s4, UNKNOWN, ''",
         "a predecessor that was replaced long after a listing, replaced s0;s9;s9, UNKNOWN, ''",
+        "a process that began and ended during a round, twice s0;s9;s9, UNKNOWN, ''",
+        "a stranger that goes on after a restart of its broker, twice s0;s1;s6, COPY_FOUND, ''",
         "a stranger that goes on, s0;s5, COPY_FOUND, ''",
         "a stranger that was first seen without a controller, behind s0;s5, UNKNOWN, ''",
         "a foreign history, f0, COPY_FOUND, ''",
@@ -109,8 +111,8 @@ class MarkReviewTest {
             if (!words.contains("unlisted")) {
                 names.add(own.toString());
             }
-            MetadataImage before =
-                    words.contains("replaced") ? registered(2, 9, MetadataImage.EMPTY) : IMAGE;
+            int processBefore = words.contains("replaced") ? 9 : words.contains("twice") ? 6 : 2;
+            MetadataImage before = registered(2, processBefore, MetadataImage.EMPTY);
             review =
                     review.next(
                             new MarkReview.Round(
