@@ -60,6 +60,7 @@ final class AlertStates {
                 // The clock may have been set back since the alert began.
                 long endedMs = Math.max(open.startedMs(), ended.wallMs());
                 events.add(new AlertEvent(open.alert(), open.startedMs(), endedMs));
+                absentSince.remove(Occurrence.of(open));
             }
         }
         for (Alert alert : present.values()) {

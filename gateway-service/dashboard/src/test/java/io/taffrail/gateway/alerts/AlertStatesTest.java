@@ -57,6 +57,17 @@ class AlertStatesTest {
     }
 
     @Test
+    void aLateReadOfTheFiringEventDoesNotRepeatTheResolution() {
+        states.replay(new AlertEvent(FULL, 0, null));
+        assertThat(states.observe(ABSENT, at(10))).isEmpty();
+        assertThat(states.observe(ABSENT, at(40))).containsExactly(new AlertEvent(FULL, 0, 10L));
+
+        states.replay(new AlertEvent(FULL, 0, null));
+
+        assertThat(states.observe(ABSENT, at(50))).isEmpty();
+    }
+
+    @Test
     void anAlertResolvesWhileItsEarlierEventsAreReplayed() {
         var unsent = List.of(new AlertEvent(FULL, 0, 10L), new AlertEvent(FULL, 90, null));
 
