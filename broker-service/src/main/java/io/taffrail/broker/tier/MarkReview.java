@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * What the listings of the brokers' marks show about copies of the cluster. Pure.
  *
  * @param seenMs when each mark of the last listing was first seen
- * @param firstSequences for each unregistered process, its newest mark in the first listing
- *     during which its broker did not restart
+ * @param firstSequences for each unregistered process, its newest mark in the first listing during
+ *     which its broker did not restart
  * @param obsolete the marks to remove
  */
 record MarkReview(
