@@ -61,6 +61,10 @@ public final class Compactions {
      */
     public @Nullable DirtyPart due(long upToOffset, long nowMs) throws IOException {
         List<ClosedSegment> closed = closed();
+        if (upToOffset <= state.logStartOffset()) {
+            // The deleted records may be in an open transaction, and a crash can bring them back.
+            return null;
+        }
         var rules = state.config().compaction();
         DirtyPart dirty =
                 DirtyPart.of(closed, state.compacted().cleanOffset(), upToOffset, rules, nowMs);

@@ -75,6 +75,21 @@ class CompactionProgressTest {
     }
 
     @Test
+    void deletedRecordsAloneAreNotCompacted() throws IOException {
+        PartitionLog log = open(CONFIG).log;
+        put(log, "a=1");
+        put(log, "a=2");
+        put(log, "b=1");
+        put(log, "b=2");
+        assertThat(log.compactions().due(2, NOW_MS)).isNotNull();
+
+        log.deleteRecordsBefore(2);
+
+        assertThat(log.compactions().due(2, NOW_MS)).isNull();
+        assertThat(log.compactions().due(3, NOW_MS)).isNotNull();
+    }
+
+    @Test
     void theDeadlineRollsNothingWithoutCompaction() throws IOException {
         LogFixture at = open(WITH_DEADLINE.toBuilder().isCompacted(false).build());
         at.append(batch(1, NOW_MS));
