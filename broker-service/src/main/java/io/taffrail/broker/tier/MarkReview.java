@@ -54,7 +54,7 @@ record MarkReview(
             long beganMs,
             long endedMs) {
 
-        /** Whether the same process of a broker, or none, was registered throughout the round. */
+        /** Whether the same process of a broker, or none, was registered before and after. */
         boolean keptProcess(int brokerId) {
             return isCurrent && Objects.equals(process(before, brokerId), process(image, brokerId));
         }

@@ -61,8 +61,8 @@ public final class Compactions {
      */
     public @Nullable DirtyPart due(long upToOffset, long nowMs) throws IOException {
         List<ClosedSegment> closed = closed();
-        if (upToOffset <= state.logStartOffset()) {
-            // The deleted records may be in an open transaction, and a crash can bring them back.
+        if (state.syncedStartOffset() < state.logStartOffset()) {
+            // Transactions before the start are ignored, but a crash would bring them back.
             return null;
         }
         var rules = state.config().compaction();

@@ -75,18 +75,20 @@ class CompactionProgressTest {
     }
 
     @Test
-    void deletedRecordsAloneAreNotCompacted() throws IOException {
+    void compactionWaitsUntilANewStartIsDurable() throws IOException {
         PartitionLog log = open(CONFIG).log;
         put(log, "a=1");
         put(log, "a=2");
         put(log, "b=1");
         put(log, "b=2");
-        assertThat(log.compactions().due(2, NOW_MS)).isNotNull();
+        put(log, "c=1");
 
-        log.deleteRecordsBefore(2);
+        log.deleteRecordsBefore(1);
+        assertThat(begin(log, LIMITS, NOW_MS)).isNull();
+        sync(log);
+        compact(log);
 
-        assertThat(log.compactions().due(2, NOW_MS)).isNull();
-        assertThat(log.compactions().due(3, NOW_MS)).isNotNull();
+        assertThat(records(log)).containsExactly("a=2", "b=2", "c=1");
     }
 
     @Test
