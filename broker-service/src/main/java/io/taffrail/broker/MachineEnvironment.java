@@ -141,6 +141,8 @@ public record MachineEnvironment(
 
     @Override
     public Scheduling scheduling() {
+        // Otherwise the first fetch would take cached partitions for cold, and leave them out.
+        Thread.ofPlatform().daemon().name("page-cache-setup").start(disk()::prepareCachedBytes);
         return new Scheduling(clock(), Scheduling.STEP_BYTES, MachineEnvironment::newReaders);
     }
 

@@ -124,6 +124,9 @@ public interface Disk {
         return bytes;
     }
 
+    /** Does the slow set-up of {@link #cachedBytes}, which finds nothing before that. */
+    default void prepareCachedBytes() {}
+
     /** Reads exactly these bytes into the page cache. After false, an ordinary read must do it. */
     default boolean load(Path file, long position, int bytes) {
         return false;

@@ -78,6 +78,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public void prepareCachedBytes() {
+        disk.prepareCachedBytes();
+    }
+
+    @Override
     public long cachedBytes(Path file, long position, int bytes) {
         return disk.cachedBytes(file, position, bytes);
     }

@@ -61,6 +61,17 @@ final class PageCache {
 
     private PageCache() {}
 
+    /** Links the functions. Until then, no range counts as cached. */
+    static void prepare() {
+        if (IS_SUPPORTED && pageBytes == 0) {
+            try {
+                pageBytes = (int) call(Calls.PAGE_SIZE);
+            } catch (Throwable unavailable) {
+                // Readers then load every range.
+            }
+        }
+    }
+
     /** The mapping is never accessed, so it cannot fault. */
     static long cachedBytes(Path file, long position, int bytes) {
         int page = pageBytes;
@@ -137,13 +148,11 @@ final class PageCache {
 
     /** Returns -1 if the file cannot be opened, or the functions are not available. */
     private static long onFile(Path file, OnFile work) {
-        if (!IS_SUPPORTED) {
+        prepare();
+        if (pageBytes == 0) {
             return -1;
         }
         try (Arena arena = Arena.ofConfined()) {
-            if (pageBytes == 0) {
-                pageBytes = (int) call(Calls.PAGE_SIZE);
-            }
             int descriptor =
                     (int)
                             call(

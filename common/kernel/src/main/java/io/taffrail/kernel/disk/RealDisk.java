@@ -164,6 +164,11 @@ final class RealDisk implements Disk {
     }
 
     @Override
+    public void prepareCachedBytes() {
+        PageCache.prepare();
+    }
+
+    @Override
     public long cachedBytes(Path file, long position, int bytes) {
         return PageCache.cachedBytes(file, position, bytes);
     }

@@ -38,6 +38,16 @@ class PageCacheTest {
     }
 
     @Test
+    void aWrittenRangeIsCachedWithoutALoad() throws Exception {
+        assumeTrue(disk.canPreallocate(directory), "needs ext4 or XFS");
+        Path file = Files.write(directory.resolve("log"), new byte[MB]);
+
+        disk.prepareCachedBytes();
+
+        assertThat(disk.cachedBytes(file, 0, MB)).isEqualTo(MB);
+    }
+
+    @Test
     void aMissingFileIsNotCreated() {
         Path file = directory.resolve("missing");
         assertThat(disk.load(file, 0, 1)).isFalse();
