@@ -131,10 +131,12 @@ final class ProducerRecovery {
         }
         Map<Long, ProducerEntry> open = new HashMap<>();
         long from = snapshotOffset;
+        // A crash can undo a newer start, and a snapshot would keep the transaction ended.
+        long start = Math.min(state.logStartOffset(), state.syncedStartOffset());
         for (ProducerEntry entry : state.producers.entries()) {
             if (entry.txnFirstOffset() >= 0) {
                 open.put(entry.producerId(), entry);
-                from = Math.min(from, Math.max(entry.txnFirstOffset(), state.logStartOffset()));
+                from = Math.min(from, Math.max(entry.txnFirstOffset(), start));
             }
         }
         for (int i = 0; i < state.segments.size() && !open.isEmpty(); i++) {

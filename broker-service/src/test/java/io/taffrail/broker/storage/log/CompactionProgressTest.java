@@ -19,8 +19,11 @@ import io.taffrail.broker.storage.HeapLimits;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.compact.CompactionLimits;
 import io.taffrail.broker.storage.compact.KeyOffsets;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +92,23 @@ class CompactionProgressTest {
         compact(log);
 
         assertThat(records(log)).containsExactly("a=2", "b=2", "c=1");
+    }
+
+    @Test
+    void aTruncationEndsNoTransactionBeforeANewStartIsDurable() throws IOException {
+        LogFixture at = open(CONFIG);
+        put(at.log, "k=committed");
+        var open = new BatchWriter(Compression.NONE, 1 << 10).producer(7, (short) 0, 0);
+        open.transactional().append(NOW_MS, new byte[] {'k'}, new byte[0], List.of());
+        at.appendConfirmed(open.build());
+        put(at.log, "a=1");
+        put(at.log, "b=1");
+        put(at.log, "c=1");
+
+        at.log.deleteRecordsBefore(2);
+        at.log.truncateTo(4, NOW_MS);
+
+        assertThat(at.log.view().firstOpenTransactionOffset()).isOne();
     }
 
     @Test
