@@ -61,14 +61,18 @@ public final class Compactions {
      */
     public @Nullable DirtyPart due(long upToOffset, long nowMs) throws IOException {
         List<ClosedSegment> closed = closed();
-        if (state.syncedStartOffset() < state.logStartOffset()) {
-            // Transactions before the start are ignored, but a crash would bring them back.
+        if (!isStartDurable()) {
             return null;
         }
         var rules = state.config().compaction();
         DirtyPart dirty =
                 DirtyPart.of(closed, state.compacted().cleanOffset(), upToOffset, rules, nowMs);
         return !dirty.isEmpty() && dirty.isDue(rules, oldestMs(dirty), nowMs) ? dirty : null;
+    }
+
+    /** Rewrites ignore transactions before the start, but a crash would bring them back. */
+    private boolean isStartDurable() {
+        return state.syncedStartOffset() >= state.logStartOffset();
     }
 
     private long oldestMs(DirtyPart dirty) throws IOException {
@@ -229,7 +233,9 @@ public final class Compactions {
      */
     public boolean swapIn(RewritePlan plan, Collection<SegmentRewrite> complete, long nowMs)
             throws IOException {
-        if (plan.isCancelled() || !complete.stream().allMatch(SegmentRewrite::isCurrent)) {
+        if (plan.isCancelled()
+                || !isStartDurable()
+                || !complete.stream().allMatch(SegmentRewrite::isCurrent)) {
             return false;
         }
         // The copy may have values whose tombstones must stay until they are compacted again.
