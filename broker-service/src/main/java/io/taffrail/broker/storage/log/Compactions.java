@@ -229,7 +229,8 @@ public final class Compactions {
      * Swaps in the segments, the damaged one last: after a crash in between, readers and compaction
      * find the damage and the repair restarts.
      *
-     * @return false, with nothing replaced, if the log has changed in the meantime
+     * @return false, with nothing replaced, if the log has changed in the meantime or its start
+     *     offset is not durable yet
      */
     public boolean swapIn(RewritePlan plan, Collection<SegmentRewrite> complete, long nowMs)
             throws IOException {

@@ -10,6 +10,7 @@ import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.GapBatch;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -131,8 +132,7 @@ final class ProducerRecovery {
         }
         Map<Long, ProducerEntry> open = new HashMap<>();
         long from = snapshotOffset;
-        // A crash can undo a newer start, and a snapshot would keep the transaction ended.
-        long start = Math.min(state.logStartOffset(), state.syncedStartOffset());
+        long start = durableStartOffset();
         for (ProducerEntry entry : state.producers.entries()) {
             if (entry.txnFirstOffset() >= 0) {
                 open.put(entry.producerId(), entry);
@@ -146,6 +146,11 @@ final class ProducerRecovery {
             }
         }
         open.values().forEach(entry -> state.producers.put(entry.ended()));
+    }
+
+    /** A crash can undo a newer start, and a snapshot would keep a transaction ended. */
+    private long durableStartOffset() {
+        return Math.min(state.logStartOffset(), state.syncedStartOffset());
     }
 
     private static void keepWithRecords(
@@ -208,6 +213,9 @@ final class ProducerRecovery {
         BatchScanner scanner = segment.scanFrom(from, segment.sizeBytes());
         BatchHeader header = scanner.header();
         while (scanner.next()) {
+            if (GapBatch.isGap(header) && replayedUpTo < durableStartOffset()) {
+                endOpenTransactions();
+            }
             replayedUpTo = Math.clamp(header.nextOffset(), from, endOffset);
             if (header.baseOffset() < from || !header.hasProducerId()) {
                 continue;
@@ -228,6 +236,20 @@ final class ProducerRecovery {
             state.producers.transactions().forgetEnds();
         }
         scanner.throwIfFaulty();
+    }
+
+    /**
+     * A repair cannot fetch batches before the log start offset, so a gap there may have replaced a
+     * marker. A transaction that is still running begins again with its next batch.
+     */
+    private void endOpenTransactions() {
+        if (state.producers.transactions().firstOffset() >= 0) {
+            state.producers.entries().stream()
+                    .filter(entry -> entry.txnFirstOffset() >= 0)
+                    .toList()
+                    .forEach(entry -> state.producers.put(entry.ended()));
+            state.producers.transactions().forgetEnds();
+        }
     }
 
     /** A damaged marker still ends its transaction; readers learn the outcome after the repair. */

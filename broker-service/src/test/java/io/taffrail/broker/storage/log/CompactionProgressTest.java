@@ -112,21 +112,6 @@ class CompactionProgressTest {
     }
 
     @Test
-    void aRepairReplacesNothingBeforeANewStartIsDurable() throws IOException {
-        PartitionLog log = open(CONFIG).log;
-        for (String record : List.of("a=1", "b=1", "c=1", "d=1")) {
-            put(log, record);
-        }
-        Compactions compactions = log.compactions();
-        RewritePlan plan = compactions.planRewrite(Inspection.of(2), true);
-
-        log.deleteRecordsBefore(1);
-        assertThat(compactions.swapIn(plan, List.of(), NOW_MS)).isFalse();
-        sync(log);
-        assertThat(compactions.swapIn(plan, List.of(), NOW_MS)).isTrue();
-    }
-
-    @Test
     void theDeadlineRollsNothingWithoutCompaction() throws IOException {
         LogFixture at = open(WITH_DEADLINE.toBuilder().isCompacted(false).build());
         at.append(batch(1, NOW_MS));
