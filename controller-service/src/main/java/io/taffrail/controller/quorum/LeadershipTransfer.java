@@ -4,12 +4,14 @@ import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -38,19 +40,23 @@ final class LeadershipTransfer {
     /** No election follows a failed removal, and the successor may have only just started. */
     private static final long REMOVAL_HAND_OVER_MS = 5_000;
 
+    private static final long RETRY_MS = 100;
+
     /** A successor responds once the first entry of its term is committed. */
     private static final RetryPolicy UNTIL_LEADER_READY =
             RetryPolicies.retryUpToMaximumCountWithFixedSleep(
-                    50, TimeDuration.valueOf(100, TimeUnit.MILLISECONDS));
+                    50, TimeDuration.valueOf(RETRY_MS, TimeUnit.MILLISECONDS));
 
     private final QuorumConfig config;
     private final RaftServer server;
+    private final Clock clock;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
 
-    LeadershipTransfer(QuorumConfig config, RaftServer server) {
+    LeadershipTransfer(QuorumConfig config, RaftServer server, Clock clock) {
         this.config = config;
         this.server = server;
+        this.clock = clock;
     }
 
     /**
@@ -59,12 +65,8 @@ final class LeadershipTransfer {
      * @return the new leader; empty if the transfer failed, in which case the others elect one
      */
     Optional<QuorumConfig.Peer> handOver() {
-        return handOverWithin(HAND_OVER_MS);
-    }
-
-    private Optional<QuorumConfig.Peer> handOverWithin(long timeoutMs) {
         try {
-            return handOver(_ -> true, timeoutMs);
+            return handOver(_ -> true);
         } catch (IOException e) {
             LOG.info(
                     "controller {} could not transfer leadership ({}): the others will elect a leader",
@@ -81,19 +83,13 @@ final class LeadershipTransfer {
      * @throws IOException if the transfer failed or its outcome is unknown
      */
     Optional<QuorumConfig.Peer> handOver(Predicate<QuorumStatus.Voter> among) throws IOException {
-        return handOver(among, HAND_OVER_MS);
-    }
-
-    private Optional<QuorumConfig.Peer> handOver(
-            Predicate<QuorumStatus.Voter> among, long timeoutMs) throws IOException {
         Optional<QuorumStatus.Voter> furthest =
                 voters().stream()
                         .filter(voter -> voter.id() != config.nodeId())
                         .filter(among)
                         .max(Comparator.comparingLong(QuorumStatus.Voter::lastIndex));
         if (furthest.isPresent()) {
-            RaftClientReply reply =
-                    server.transferLeadership(request(furthest.get().id(), timeoutMs));
+            RaftClientReply reply = server.transferLeadership(request(furthest.get().id()));
             if (!reply.isSuccess()) {
                 throw reply.getException();
             }
@@ -103,7 +99,7 @@ final class LeadershipTransfer {
 
     /** Transfers leadership, and waits for the successor to remove this controller. */
     CommandReply removeItself() {
-        Optional<QuorumConfig.Peer> successor = handOverWithin(REMOVAL_HAND_OVER_MS);
+        Optional<QuorumConfig.Peer> successor = awaitSuccessor();
         if (successor.isEmpty()) {
             return Rejected.because(
                     ErrorCode.REQUEST_TIMED_OUT,
@@ -133,18 +129,55 @@ final class LeadershipTransfer {
         }
     }
 
-    private List<QuorumStatus.Voter> voters() throws IOException {
-        return RatisStatus.of(config, server.getDivision(RatisNames.GROUP)).voters();
+    /**
+     * Repeats the transfer until any other voter leads. Ratis reports a failure unless the chosen
+     * voter wins the election, which the third voter or this controller can also win.
+     */
+    private Optional<QuorumConfig.Peer> awaitSuccessor() {
+        long deadlineMs = clock.stopwatchMs() + REMOVAL_HAND_OVER_MS;
+        Optional<QuorumConfig.Peer> successor = tryHandOver();
+        while (successor.isEmpty() && clock.stopwatchMs() < deadlineMs) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
+            successor = tryHandOver();
+        }
+        return successor;
     }
 
-    private TransferLeadershipRequest request(int successor, long timeoutMs) {
+    private Optional<QuorumConfig.Peer> tryHandOver() {
+        try {
+            QuorumStatus status = status();
+            if (status.leaderId() == config.nodeId()) {
+                return handOver(_ -> true);
+            }
+            return status.voters().stream()
+                    .filter(voter -> voter.id() == status.leaderId())
+                    .findFirst()
+                    .map(LeadershipTransfer::peer);
+        } catch (IOException e) {
+            LOG.info(
+                    "controller {} could not transfer leadership for its removal: {}",
+                    config.nodeId(),
+                    e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private List<QuorumStatus.Voter> voters() throws IOException {
+        return status().voters();
+    }
+
+    private QuorumStatus status() throws IOException {
+        return RatisStatus.of(config, server.getDivision(RatisNames.GROUP));
+    }
+
+    private TransferLeadershipRequest request(int successor) {
         return new TransferLeadershipRequest(
                 clientId,
                 server.getId(),
                 RatisNames.GROUP,
                 callIds.incrementAndGet(),
                 RatisNames.peerId(successor),
-                timeoutMs);
+                HAND_OVER_MS);
     }
 
     static QuorumConfig.Peer peer(QuorumStatus.Voter voter) {

@@ -210,7 +210,7 @@ public final class RatisMetadataLog implements MetadataLog {
         }
         RaftServer raft = builder.build();
         server = raft;
-        var transfer = new LeadershipTransfer(config, raft);
+        var transfer = new LeadershipTransfer(config, raft, clock);
         voters = new RatisVoters(config, raft, transfer);
         // Ratis keeps the first address that it learns of a peer, and the log may have an older
         // one.
@@ -452,7 +452,7 @@ public final class RatisMetadataLog implements MetadataLog {
         try {
             BoundedClose.close(
                     "the leadership of controller-" + config.nodeId(),
-                    () -> new LeadershipTransfer(config, raft).handOver(),
+                    () -> new LeadershipTransfer(config, raft, clock).handOver(),
                     CLOSE_LIMIT);
         } catch (IOException e) {
             LOG.warn("controller {} has no successor", config.nodeId(), e);

@@ -1,0 +1,101 @@
+package io.taffrail.controller.quorum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.taffrail.controller.command.CommandReply.Accepted;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Removes a leader whose chosen successor loses the election. */
+@Tag("slow")
+class LeaderRemovalTest {
+
+    private static final String REQUEST_VOTE = "RaftServerImpl.requestVote";
+
+    @TempDir Path directory;
+    private ThreeControllers controllers;
+    private RatisMetadataLog leader;
+    private int leaderId;
+
+    @BeforeEach
+    void start() throws Exception {
+        controllers = new ThreeControllers(directory, 10_000).startAll();
+        controllers.foundWithABroker();
+        leader = controllers.leader();
+        leaderId = controllers.leaderId();
+        // A voter with a shorter log could not win.
+        await().until(() -> distinctLogEnds() == 1);
+    }
+
+    private long distinctLogEnds() {
+        return leader.quorum().voters().stream()
+                .map(QuorumStatus.Voter::lastIndex)
+                .distinct()
+                .count();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        CodeInjectionForTesting.remove(REQUEST_VOTE);
+        controllers.close();
+    }
+
+    @Test
+    void anotherVoterThatWinsRemovesIt() throws Exception {
+        var chosen = new AtomicInteger(-1);
+        deliverVoteRequestsOf(candidate -> {
+            chosen.compareAndSet(-1, candidate);
+            return candidate != chosen.get() && candidate != leaderId;
+        });
+
+        assertRemoved();
+    }
+
+    @Test
+    void itTransfersLeadershipAgainIfItIsReelected() throws Exception {
+        long term = leader.quorum().term();
+        var isReelected = new AtomicBoolean();
+        deliverVoteRequestsOf(candidate -> {
+            QuorumStatus quorum = leader.quorum();
+            if (quorum.leaderId() == leaderId && quorum.term() > term) {
+                isReelected.set(true);
+            }
+            return isReelected.get() || candidate == leaderId;
+        });
+
+        assertRemoved();
+        assertThat(isReelected).isTrue();
+    }
+
+    private static void deliverVoteRequestsOf(IntPredicate candidates) {
+        CodeInjectionForTesting.put(
+                REQUEST_VOTE,
+                (_, candidate, _) -> {
+                    if (!candidates.test(RatisNames.id((RaftPeerId) candidate))) {
+                        throw new IllegalStateException("the vote request is lost");
+                    }
+                    return true;
+                });
+    }
+
+    private void assertRemoved() throws Exception {
+        var removal = leader.changeVoters(new VoterChange.Remove(leaderId), "User:test");
+
+        assertThat(removal.get(30, TimeUnit.SECONDS)).isEqualTo(new Accepted());
+        assertThat(controllers.leader().quorum().voters())
+                .extracting(QuorumStatus.Voter::id)
+                .hasSize(2)
+                .doesNotContain(leaderId);
+    }
+}
