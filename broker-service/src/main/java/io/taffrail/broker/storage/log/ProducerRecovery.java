@@ -214,7 +214,7 @@ final class ProducerRecovery {
         BatchHeader header = scanner.header();
         while (scanner.next()) {
             if (GapBatch.isGap(header) && replayedUpTo < durableStartOffset()) {
-                endOpenTransactions();
+                state.producers.updateDeletedGap();
             }
             replayedUpTo = Math.clamp(header.nextOffset(), from, endOffset);
             if (header.baseOffset() < from || !header.hasProducerId()) {
@@ -236,20 +236,6 @@ final class ProducerRecovery {
             state.producers.transactions().forgetEnds();
         }
         scanner.throwIfFaulty();
-    }
-
-    /**
-     * A repair cannot fetch batches before the log start offset, so a gap there may have replaced a
-     * marker. A transaction that is still running begins again with its next batch.
-     */
-    private void endOpenTransactions() {
-        if (state.producers.transactions().firstOffset() >= 0) {
-            state.producers.entries().stream()
-                    .filter(entry -> entry.txnFirstOffset() >= 0)
-                    .toList()
-                    .forEach(entry -> state.producers.put(entry.ended()));
-            state.producers.transactions().forgetEnds();
-        }
     }
 
     /** A damaged marker still ends its transaction; readers learn the outcome after the repair. */

@@ -11,6 +11,7 @@ import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.protocol.records.GapBatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,8 @@ final class StartSnapshot {
                     producers.update(scanner.header(), scanner.marker(), appendMs);
                     producers.commit();
                     producers.transactions().forgetEnds();
+                } else if (GapBatch.isGap(scanner.header())) {
+                    producers.updateDeletedGap();
                 }
             }
             scanner.throwIfFaulty();

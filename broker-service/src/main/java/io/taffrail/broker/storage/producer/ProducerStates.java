@@ -228,6 +228,20 @@ public final class ProducerStates {
         add(entries.get(batch.producerId()), batch, false, appendMs);
     }
 
+    /**
+     * Replays a gap before the log start offset, which ends the open transactions. A repair cannot
+     * fetch such batches, so the gap may have replaced a marker. A transaction that is still
+     * running begins again with its next batch.
+     */
+    public void updateDeletedGap() {
+        if (transactions.firstOpenOffset() >= 0) {
+            entries.values().stream()
+                    .filter(entry -> entry.txnFirstOffset() >= 0)
+                    .toList()
+                    .forEach(entry -> put(entry.ended()));
+        }
+    }
+
     private void add(
             @Nullable ProducerEntry before,
             BatchHeader batch,

@@ -5,11 +5,14 @@ import static io.taffrail.broker.storage.log.LogFixture.batch;
 import static io.taffrail.broker.storage.log.LogFixture.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.LogFiles;
+import io.taffrail.broker.storage.TierSettings;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,15 +23,9 @@ class RepairedMarkerTest {
     private LogFixture at;
     private PartitionLog log;
 
-    @BeforeEach
-    void beginATransaction() throws IOException {
-        at = new LogFixture(directory.resolve("orders-0"));
-        log = at.open();
-        at.appendConfirmed(transactional(7, 0, 0, 1));
-    }
-
     @Test
     void aTruncationDoesNotReopenATransactionWhoseMarkerWasReplaced() throws IOException {
+        beginATransaction(null);
         commitAndAppend();
         deleteAndRepair();
 
@@ -39,6 +36,7 @@ class RepairedMarkerTest {
 
     @Test
     void aRestartDoesNotReopenItEither() throws IOException {
+        beginATransaction(null);
         commitAndAppend();
         deleteAndRepair();
         truncateTo(3);
@@ -54,6 +52,7 @@ class RepairedMarkerTest {
 
     @Test
     void aTransactionWithARecordAfterTheGapStaysOpen() throws IOException {
+        beginATransaction(null);
         at.append(batch(1));
         at.appendConfirmed(transactional(7, 0, 1, 1));
         at.append(batch(1));
@@ -67,6 +66,7 @@ class RepairedMarkerTest {
 
     @Test
     void nothingIsReplacedBeforeTheStartIsDurable() throws IOException {
+        beginATransaction(null);
         commitAndAppend();
         RewritePlan plan = plan();
         log.deleteRecordsBefore(2);
@@ -76,6 +76,33 @@ class RepairedMarkerTest {
         copy.getFirst().drop();
         at.sync();
         assertThat(log.compactions().swapIn(plan, copy(plan), NOW_MS)).isTrue();
+    }
+
+    @Test
+    void theRebuiltStartSnapshotOfATieredLogDoesNotReopenIt() throws IOException {
+        beginATransaction(new TierSettings(false, -1, -1, 0, 0));
+        commitAndAppend();
+        deleteAndRepair();
+        at.append(batch(1));
+        at.append(batch(1));
+        log.replicatedUpTo(5);
+        Files.delete(LogFiles.path(at.directory, 4, LogFiles.SNAPSHOT));
+        log.deleteRecordsBefore(4);
+        at.sync();
+        log.maintain(5, Long.MAX_VALUE, NOW_MS);
+        at.sync();
+        assertThat(log.view().segmentCount()).isOne();
+
+        truncateTo(5);
+
+        assertThat(log.view().firstOpenTransactionOffset()).isNegative();
+    }
+
+    private void beginATransaction(TierSettings tier) throws IOException {
+        at = new LogFixture(directory.resolve("orders-0"));
+        at.config = LogConfig.DEFAULT.toBuilder().tier(tier).build();
+        log = at.open();
+        at.appendConfirmed(transactional(7, 0, 0, 1));
     }
 
     /** The marker is at offset 1, and plain records are at 2 and 3. */
