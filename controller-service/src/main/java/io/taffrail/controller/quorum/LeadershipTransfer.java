@@ -38,7 +38,7 @@ final class LeadershipTransfer {
     private static final long HAND_OVER_MS = 1_000;
 
     /** No election follows a failed removal, and the successor may have only just started. */
-    private static final long REMOVAL_HAND_OVER_MS = 5_000;
+    static final long REMOVAL_HAND_OVER_MS = 5_000;
 
     private static final long RETRY_MS = 100;
 
@@ -97,22 +97,15 @@ final class LeadershipTransfer {
         return furthest.map(LeadershipTransfer::peer);
     }
 
-    /** Transfers leadership, and waits for the successor to remove this controller. */
-    CommandReply removeItself() {
-        Optional<QuorumConfig.Peer> successor = awaitSuccessor();
-        if (successor.isEmpty()) {
-            return Rejected.because(
-                    ErrorCode.REQUEST_TIMED_OUT,
-                    "controller %d is the leader and was not removed, because no other voter took over within %d"
-                            + " ms: check that the others are running, and retry",
-                    config.nodeId(),
-                    REMOVAL_HAND_OVER_MS);
-        }
+    /**
+     * Waits for the successor to remove this controller.
+     *
+     * @param present the voters; the successor rejects the removal if they have changed
+     */
+    CommandReply removeItself(QuorumConfig.Peer successor, List<QuorumConfig.Peer> present) {
         try {
-            List<QuorumConfig.Peer> present =
-                    voters().stream().map(LeadershipTransfer::peer).toList();
             PeerProbe.changeMembers(
-                    successor.get(),
+                    successor,
                     present,
                     present.stream().filter(peer -> peer.id() != config.nodeId()).toList(),
                     config.keys(),
@@ -123,7 +116,7 @@ final class LeadershipTransfer {
                     ErrorCode.REQUEST_TIMED_OUT,
                     "controller %d, which took over from controller %d, did not confirm the removal (%s): check"
                             + " the voters before you retry",
-                    successor.get().id(),
+                    successor.id(),
                     config.nodeId(),
                     String.valueOf(e.getMessage()));
         }
@@ -132,22 +125,24 @@ final class LeadershipTransfer {
     /**
      * Repeats the transfer until any other voter leads. Ratis reports a failure unless the chosen
      * voter wins the election, which the third voter or this controller can also win.
+     *
+     * @param live the voters to choose from
      */
-    private Optional<QuorumConfig.Peer> awaitSuccessor() {
+    Optional<QuorumConfig.Peer> awaitSuccessor(List<Integer> live) {
         long deadlineMs = clock.stopwatchMs() + REMOVAL_HAND_OVER_MS;
-        Optional<QuorumConfig.Peer> successor = tryHandOver();
+        Optional<QuorumConfig.Peer> successor = tryHandOver(live);
         while (successor.isEmpty() && clock.stopwatchMs() < deadlineMs) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
-            successor = tryHandOver();
+            successor = tryHandOver(live);
         }
         return successor;
     }
 
-    private Optional<QuorumConfig.Peer> tryHandOver() {
+    private Optional<QuorumConfig.Peer> tryHandOver(List<Integer> live) {
         try {
             QuorumStatus status = status();
             if (status.leaderId() == config.nodeId()) {
-                return handOver(_ -> true);
+                return handOver(voter -> live.contains(voter.id()));
             }
             return status.voters().stream()
                     .filter(voter -> voter.id() == status.leaderId())

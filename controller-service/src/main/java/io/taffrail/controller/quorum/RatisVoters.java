@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.SetConfigurationRequest;
@@ -67,6 +68,38 @@ final class RatisVoters {
      * can neither commit nor revert the change, and can never elect a leader again.
      */
     private CommandReply remove(VoterChange change, List<QuorumConfig.Peer> current) {
+        return withLiveMajority(
+                change,
+                current,
+                live ->
+                        change.id() == config.nodeId()
+                                ? removeItself(change, current, live)
+                                : submit(change, current).join());
+    }
+
+    private CommandReply removeItself(
+            VoterChange change, List<QuorumConfig.Peer> current, List<Integer> live) {
+        Optional<QuorumConfig.Peer> successor = transfer.awaitSuccessor(live);
+        if (successor.isEmpty()) {
+            return Rejected.because(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "controller %d is the leader and was not removed, because no other voter took over within %d"
+                            + " ms: check that the others are running, and retry",
+                    config.nodeId(),
+                    LeadershipTransfer.REMOVAL_HAND_OVER_MS);
+        }
+        // A voter can stop during the transfer.
+        return withLiveMajority(
+                change,
+                current,
+                _ -> transfer.removeItself(successor.get(), config.withAddresses(current)));
+    }
+
+    /** Runs the step with the ids of a majority of the remaining voters, if so many respond. */
+    private CommandReply withLiveMajority(
+            VoterChange change,
+            List<QuorumConfig.Peer> current,
+            Function<List<Integer>, CommandReply> step) {
         List<QuorumConfig.Peer> remaining = changed(change, current);
         int needed = remaining.size() / 2 + 1;
         List<Integer> live;
@@ -89,9 +122,7 @@ final class RatisVoters {
                     live,
                     needed);
         }
-        return change.id() == config.nodeId()
-                ? transfer.removeItself()
-                : submit(change, current).join();
+        return step.apply(live);
     }
 
     private CompletableFuture<CommandReply> submit(

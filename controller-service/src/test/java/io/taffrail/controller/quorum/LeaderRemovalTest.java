@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.controller.command.CommandReply.Accepted;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaderRemovalTest {
 
     private static final String REQUEST_VOTE = "RaftServerImpl.requestVote";
+    private static final String START_ELECTION = "RaftServerImpl.startLeaderElection";
 
     @TempDir Path directory;
     private ThreeControllers controllers;
@@ -48,6 +54,7 @@ class LeaderRemovalTest {
     @AfterEach
     void stop() throws Exception {
         CodeInjectionForTesting.remove(REQUEST_VOTE);
+        CodeInjectionForTesting.remove(START_ELECTION);
         controllers.close();
     }
 
@@ -66,16 +73,37 @@ class LeaderRemovalTest {
     void itTransfersLeadershipAgainIfItIsReelected() throws Exception {
         long term = leader.quorum().term();
         var isReelected = new AtomicBoolean();
-        deliverVoteRequestsOf(candidate -> {
-            QuorumStatus quorum = leader.quorum();
-            if (quorum.leaderId() == leaderId && quorum.term() > term) {
-                isReelected.set(true);
-            }
-            return isReelected.get() || candidate == leaderId;
-        });
+        CodeInjectionForTesting.put(
+                START_ELECTION,
+                (_, _, args) -> {
+                    var request = (StartLeaderElectionRequestProto) args[0];
+                    isReelected.compareAndSet(false, request.getLeaderLastEntry().getTerm() > term);
+                    return true;
+                });
+        deliverVoteRequestsOf(candidate -> isReelected.get() || candidate == leaderId);
 
         assertRemoved();
         assertThat(isReelected).isTrue();
+    }
+
+    @Test
+    void itIsNotRemovedIfTheSuccessorStopsDuringItsElection() throws Exception {
+        var chosen = new CompletableFuture<Integer>();
+        var hasStopped = new AtomicBoolean();
+        deliverVoteRequestsOf(candidate -> {
+            chosen.complete(candidate);
+            return hasStopped.get() && candidate != leaderId;
+        });
+        var removal = leader.changeVoters(new VoterChange.Remove(leaderId), "User:test");
+
+        controllers.kill(chosen.get(20, TimeUnit.SECONDS));
+        hasStopped.set(true);
+
+        assertThat(removal.get(60, TimeUnit.SECONDS)).isInstanceOf(Rejected.class);
+        CodeInjectionForTesting.remove(REQUEST_VOTE);
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> controllers.createTopic("after-" + UUID.randomUUID()));
+        assertThat(controllers.leader().quorum().voters()).hasSize(3);
     }
 
     private static void deliverVoteRequestsOf(IntPredicate candidates) {
