@@ -6,6 +6,7 @@ import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -91,10 +92,27 @@ final class LeadershipTransfer {
         if (furthest.isPresent()) {
             RaftClientReply reply = server.transferLeadership(request(furthest.get().id()));
             if (!reply.isSuccess()) {
+                endTransfer();
                 throw reply.getException();
             }
         }
         return furthest.map(LeadershipTransfer::peer);
+    }
+
+    /**
+     * If the request to the successor fails immediately, Ratis 3.3.0 reports the failure but keeps
+     * the transfer pending, and rejects all writes until the next election. No public method ends
+     * a transfer.
+     */
+    private void endTransfer() throws IOException {
+        RaftServer.Division division = server.getDivision(RatisNames.GROUP);
+        try {
+            Method end = division.getClass().getDeclaredMethod("onGroupLeaderElected");
+            end.setAccessible(true);
+            end.invoke(division);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot end a failed transfer of leadership", e);
+        }
     }
 
     /**

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Removes a leader whose chosen successor loses the election. */
+/** The successor that a leader has chosen does not take over. */
 @Tag("slow")
-class LeaderRemovalTest {
+class FailedSuccessorTest {
 
     private static final String REQUEST_VOTE = "RaftServerImpl.requestVote";
     private static final String START_ELECTION = "RaftServerImpl.startLeaderElection";
@@ -59,7 +59,7 @@ class LeaderRemovalTest {
     }
 
     @Test
-    void anotherVoterThatWinsRemovesIt() throws Exception {
+    void anotherVoterThatWinsRemovesTheLeader() throws Exception {
         var chosen = new AtomicInteger(-1);
         deliverVoteRequestsOf(candidate -> {
             chosen.compareAndSet(-1, candidate);
@@ -70,7 +70,7 @@ class LeaderRemovalTest {
     }
 
     @Test
-    void itTransfersLeadershipAgainIfItIsReelected() throws Exception {
+    void aReelectedLeaderTransfersLeadershipAgain() throws Exception {
         long term = leader.quorum().term();
         var isReelected = new AtomicBoolean();
         CodeInjectionForTesting.put(
@@ -87,7 +87,7 @@ class LeaderRemovalTest {
     }
 
     @Test
-    void itIsNotRemovedIfTheSuccessorStopsDuringItsElection() throws Exception {
+    void theLeaderIsNotRemovedIfTheSuccessorStopsDuringItsElection() throws Exception {
         var chosen = new CompletableFuture<Integer>();
         var hasStopped = new AtomicBoolean();
         deliverVoteRequestsOf(candidate -> {
@@ -96,14 +96,32 @@ class LeaderRemovalTest {
         });
         var removal = leader.changeVoters(new VoterChange.Remove(leaderId), "User:test");
 
+        await().until(() -> !leader.isLeader());
         controllers.kill(chosen.get(20, TimeUnit.SECONDS));
         hasStopped.set(true);
 
         assertThat(removal.get(60, TimeUnit.SECONDS)).isInstanceOf(Rejected.class);
         CodeInjectionForTesting.remove(REQUEST_VOTE);
+        awaitWrite();
+        assertThat(controllers.leader().quorum().voters()).hasSize(3);
+    }
+
+    @Test
+    void theLeaderAcceptsWritesAfterTransfersToAStoppedVoter() throws Exception {
+        // Of voters with equal logs, the first is chosen.
+        controllers.kill(controllers.follower());
+
+        // Whether a request fails before Ratis checks it is a race.
+        for (int attempt = 0; attempt < 5; attempt++) {
+            leader.resign();
+        }
+
+        awaitWrite();
+    }
+
+    private void awaitWrite() {
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> controllers.createTopic("after-" + UUID.randomUUID()));
-        assertThat(controllers.leader().quorum().voters()).hasSize(3);
     }
 
     private static void deliverVoteRequestsOf(IntPredicate candidates) {
