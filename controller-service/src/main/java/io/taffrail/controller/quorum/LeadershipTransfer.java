@@ -17,10 +17,7 @@ import java.util.function.Predicate;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
-import org.apache.ratis.retry.RetryPolicies;
-import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.util.TimeDuration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,11 +39,6 @@ final class LeadershipTransfer {
     static final long REMOVAL_HAND_OVER_MS = 5_000;
 
     private static final long RETRY_MS = 100;
-
-    /** A successor responds once the first entry of its term is committed. */
-    private static final RetryPolicy UNTIL_LEADER_READY =
-            RetryPolicies.retryUpToMaximumCountWithFixedSleep(
-                    50, TimeDuration.valueOf(RETRY_MS, TimeUnit.MILLISECONDS));
 
     private final QuorumConfig config;
     private final RaftServer server;
@@ -116,27 +108,32 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Waits for the successor to remove this controller.
+     * Waits for the successor to remove this controller. A successor rejects the request until the
+     * first entry of its term is committed.
      *
      * @param present the voters; the successor rejects the removal if they have changed
      */
     CommandReply removeItself(QuorumConfig.Peer successor, List<QuorumConfig.Peer> present) {
-        try {
-            PeerProbe.changeMembers(
-                    successor,
-                    present,
-                    present.stream().filter(peer -> peer.id() != config.nodeId()).toList(),
-                    config.keys(),
-                    UNTIL_LEADER_READY);
-            return new Accepted();
-        } catch (IOException e) {
-            return Rejected.because(
-                    ErrorCode.REQUEST_TIMED_OUT,
-                    "controller %d, which took over from controller %d, did not confirm the removal (%s): check"
-                            + " the voters before you retry",
-                    successor.id(),
-                    config.nodeId(),
-                    String.valueOf(e.getMessage()));
+        List<QuorumConfig.Peer> rest =
+                present.stream().filter(peer -> peer.id() != config.nodeId()).toList();
+        long deadlineMs = clock.stopwatchMs() + REMOVAL_HAND_OVER_MS;
+        while (true) {
+            try {
+                QuorumConfig.Peer leader = otherLeader(status()).orElse(successor);
+                PeerProbe.changeMembers(leader, present, rest, config.keys());
+                return new Accepted();
+            } catch (IOException e) {
+                if (clock.stopwatchMs() >= deadlineMs) {
+                    return Rejected.because(
+                            ErrorCode.REQUEST_TIMED_OUT,
+                            "controller %d, which took over from controller %d, did not confirm the removal (%s): check"
+                                    + " the voters before you retry",
+                            successor.id(),
+                            config.nodeId(),
+                            String.valueOf(e.getMessage()));
+                }
+                pause();
+            }
         }
     }
 
@@ -150,7 +147,7 @@ final class LeadershipTransfer {
         long deadlineMs = clock.stopwatchMs() + REMOVAL_HAND_OVER_MS;
         Optional<QuorumConfig.Peer> successor = tryHandOver(live);
         while (successor.isEmpty() && clock.stopwatchMs() < deadlineMs) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
+            pause();
             successor = tryHandOver(live);
         }
         return successor;
@@ -162,10 +159,7 @@ final class LeadershipTransfer {
             if (status.leaderId() == config.nodeId()) {
                 return handOver(voter -> live.contains(voter.id()));
             }
-            return status.voters().stream()
-                    .filter(voter -> voter.id() == status.leaderId())
-                    .findFirst()
-                    .map(LeadershipTransfer::peer);
+            return otherLeader(status);
         } catch (IOException e) {
             LOG.info(
                     "controller {} could not transfer leadership for its removal: {}",
@@ -173,6 +167,17 @@ final class LeadershipTransfer {
                     e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private Optional<QuorumConfig.Peer> otherLeader(QuorumStatus status) {
+        return status.voters().stream()
+                .filter(voter -> voter.id() == status.leaderId() && voter.id() != config.nodeId())
+                .findFirst()
+                .map(LeadershipTransfer::peer);
+    }
+
+    private static void pause() {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
     }
 
     private List<QuorumStatus.Voter> voters() throws IOException {

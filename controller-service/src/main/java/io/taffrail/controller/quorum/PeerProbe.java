@@ -20,7 +20,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SetConfigurationRequest.Mode;
 import org.apache.ratis.retry.RetryPolicies;
-import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
@@ -38,18 +37,17 @@ final class PeerProbe implements AutoCloseable {
      * @param keys as in {@link QuorumConfig}
      */
     PeerProbe(Collection<QuorumConfig.Peer> others, @Nullable QuorumKeys keys) {
-        this.client = client(others, keys, RetryPolicies.noRetry()).build();
+        this.client = client(others, keys).build();
     }
 
     private static RaftClient.Builder client(
             Collection<QuorumConfig.Peer> others,
-            @Nullable QuorumKeys keys,
-            RetryPolicy retryPolicy) {
+            @Nullable QuorumKeys keys) {
         return RaftClient.newBuilder()
                 .setProperties(RatisProperties.ofClient())
                 .setParameters(RatisProperties.parameters(keys))
                 .setRaftGroup(RatisNames.group(others))
-                .setRetryPolicy(retryPolicy);
+                .setRetryPolicy(RetryPolicies.noRetry());
     }
 
     /** The log state of another controller. */
@@ -181,7 +179,8 @@ final class PeerProbe implements AutoCloseable {
     /**
      * Requests a compare-and-set of the members from the leader. Returns once a majority of both
      * the old and the new members has agreed. If nothing changes, the leader still responds only
-     * after its current configuration is committed.
+     * after its current configuration is committed. A retry would follow a redirect, possibly to the
+     * controller that is being removed.
      *
      * @throws IOException if the change was rejected or its outcome is unknown
      */
@@ -189,11 +188,10 @@ final class PeerProbe implements AutoCloseable {
             QuorumConfig.Peer leader,
             Collection<QuorumConfig.Peer> from,
             Collection<QuorumConfig.Peer> to,
-            @Nullable QuorumKeys keys,
-            RetryPolicy retryPolicy)
+            @Nullable QuorumKeys keys)
             throws IOException {
         try (RaftClient ofLeader =
-                client(List.of(leader), keys, retryPolicy)
+                client(List.of(leader), keys)
                         .setLeaderId(RatisNames.peerId(leader.id()))
                         .build()) {
             RaftClientReply reply = ofLeader.admin().setConfiguration(change(from, to));

@@ -16,7 +16,6 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
@@ -174,8 +173,7 @@ final class QuorumJoin implements AutoCloseable {
                     peer(leader.id()),
                     leader.members(),
                     without,
-                    config.keys(),
-                    RetryPolicies.noRetry());
+                    config.keys());
             isOutsideQuorum = true;
         }
         if (!hasGroup()) {
@@ -184,7 +182,7 @@ final class QuorumJoin implements AutoCloseable {
         var with = new ArrayList<>(without);
         with.add(peer(config.nodeId()));
         PeerProbe.changeMembers(
-                peer(leader.id()), without, with, config.keys(), RetryPolicies.noRetry());
+                peer(leader.id()), without, with, config.keys());
         return false;
     }
 

@@ -1,6 +1,7 @@
 package io.taffrail.controller.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.controller.command.CommandReply;
@@ -158,6 +159,22 @@ class VoterChangeTest {
     private static CompletableFuture<CommandReply> writeTo(RatisMetadataLog leader, int count) {
         return leader.propose(
                 new CreateTopic("topic-" + count, 1, 1, List.of(), Map.of()), "User:test");
+    }
+
+    @Test
+    void aRemovalIsNotRedirectedToTheLeaderThatItRemoves() throws Exception {
+        try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
+            controllers.foundWithABroker();
+            int leader = controllers.leaderId();
+            QuorumConfig.Peer deposed = controllers.peer(controllers.follower());
+            var all = List.of(controllers.peer(1), controllers.peer(2), controllers.peer(3));
+            var rest = all.stream().filter(peer -> peer.id() != leader).toList();
+
+            assertThatIOException()
+                    .isThrownBy(() -> PeerProbe.changeMembers(deposed, all, rest, null));
+
+            controllers.awaitVoters(1, 2, 3);
+        }
     }
 
     @Test
