@@ -93,8 +93,8 @@ final class LeadershipTransfer {
 
     /**
      * If the request to the successor fails immediately, Ratis 3.3.0 reports the failure but keeps
-     * the transfer pending, and rejects all writes until the next election. No public method ends
-     * a transfer.
+     * the transfer pending, and rejects all writes until the next election. No public method ends a
+     * transfer.
      */
     private void endTransfer() throws IOException {
         RaftServer.Division division = server.getDivision(RatisNames.GROUP);

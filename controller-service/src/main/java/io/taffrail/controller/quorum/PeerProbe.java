@@ -41,8 +41,7 @@ final class PeerProbe implements AutoCloseable {
     }
 
     private static RaftClient.Builder client(
-            Collection<QuorumConfig.Peer> others,
-            @Nullable QuorumKeys keys) {
+            Collection<QuorumConfig.Peer> others, @Nullable QuorumKeys keys) {
         return RaftClient.newBuilder()
                 .setProperties(RatisProperties.ofClient())
                 .setParameters(RatisProperties.parameters(keys))
@@ -179,8 +178,8 @@ final class PeerProbe implements AutoCloseable {
     /**
      * Requests a compare-and-set of the members from the leader. Returns once a majority of both
      * the old and the new members has agreed. If nothing changes, the leader still responds only
-     * after its current configuration is committed. A retry would follow a redirect, possibly to the
-     * controller that is being removed.
+     * after its current configuration is committed. A retry would follow a redirect, possibly to
+     * the controller that is being removed.
      *
      * @throws IOException if the change was rejected or its outcome is unknown
      */
@@ -191,9 +190,7 @@ final class PeerProbe implements AutoCloseable {
             @Nullable QuorumKeys keys)
             throws IOException {
         try (RaftClient ofLeader =
-                client(List.of(leader), keys)
-                        .setLeaderId(RatisNames.peerId(leader.id()))
-                        .build()) {
+                client(List.of(leader), keys).setLeaderId(RatisNames.peerId(leader.id())).build()) {
             RaftClientReply reply = ofLeader.admin().setConfiguration(change(from, to));
             if (!reply.isSuccess()) {
                 throw new IOException(String.valueOf(reply.getException()));

@@ -169,11 +169,7 @@ final class QuorumJoin implements AutoCloseable {
         if (!isOutsideQuorum) {
             logStatus("has no log, but its quorum has one: rejoining");
             marker.write(true);
-            PeerProbe.changeMembers(
-                    peer(leader.id()),
-                    leader.members(),
-                    without,
-                    config.keys());
+            PeerProbe.changeMembers(peer(leader.id()), leader.members(), without, config.keys());
             isOutsideQuorum = true;
         }
         if (!hasGroup()) {
@@ -181,8 +177,7 @@ final class QuorumJoin implements AutoCloseable {
         }
         var with = new ArrayList<>(without);
         with.add(peer(config.nodeId()));
-        PeerProbe.changeMembers(
-                peer(leader.id()), without, with, config.keys());
+        PeerProbe.changeMembers(peer(leader.id()), without, with, config.keys());
         return false;
     }
 
