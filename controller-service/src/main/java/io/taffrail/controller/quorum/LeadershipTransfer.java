@@ -122,7 +122,8 @@ final class LeadershipTransfer {
                 QuorumConfig.Peer leader = otherLeader(status()).orElse(successor);
                 PeerProbe.changeMembers(leader, present, rest, config.keys());
                 return new Accepted();
-            } catch (IOException e) {
+            } catch (IOException | IllegalStateException e) {
+                // Ratis closes the log of a removed controller.
                 if (clock.stopwatchMs() >= deadlineMs) {
                     return Rejected.because(
                             ErrorCode.REQUEST_TIMED_OUT,
