@@ -3,6 +3,7 @@ package io.taffrail.controller.decide;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.decide.ElectionRules.Elected;
 import io.taffrail.kernel.machine.Decision;
+import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.LogReport.Condition;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
@@ -12,6 +13,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RecoveryImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,16 +32,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class LongestLogRules {
 
-    private static final Comparator<ReplicaReported> COMPLETENESS =
+    private final Comparator<ReplicaReported> completeness =
             Comparator.comparing(
                             (ReplicaReported each) -> each.log().condition() != Condition.DAMAGED)
-                    .thenComparingInt(each -> each.log().lastEpoch())
+                    .thenComparingInt(each -> epochOf(each.log()))
                     .thenComparingLong(each -> each.log().endOffset())
                     .thenComparingLong(each -> each.log().startOffset())
                     .thenComparing(each -> each.log().condition(), Comparator.reverseOrder());
 
     private final MetadataImage image;
     private final PartitionImage partition;
+    private final boolean ranksEmptyLogs;
 
     /** The reports from the replicas' current registrations, in preference order. */
     private final List<ReplicaReported> reports = new ArrayList<>();
@@ -47,6 +50,10 @@ final class LongestLogRules {
     LongestLogRules(MetadataImage image, UUID topicId, PartitionImage partition) {
         this.image = image;
         this.partition = partition;
+        // An unclean election reuses offsets, so a higher one may be older.
+        this.ranksEmptyLogs =
+                image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.RANKED_EMPTY_LOGS
+                        && image.recovery().uncleanEpoch(topicId, partition.partition()) < 0;
         Map<Integer, ReplicaReported> stored =
                 image.recovery().reports(topicId, partition.partition());
         for (int id : partition.replicas()) {
@@ -127,11 +134,26 @@ final class LongestLogRules {
         return candidates.stream()
                 .filter(each ->
                         candidates.stream()
-                                .allMatch(other -> COMPLETENESS.compare(each, other) >= 0))
+                                .allMatch(other -> completeness.compare(each, other) >= 0))
                 .filter(each -> ReplicaLists.isActive(image, each.nodeId()))
                 .findFirst()
                 .map(best -> elect(best, ChangeReason.LONGEST_LOG_ELECTED))
                 .orElse(null);
+    }
+
+    /**
+     * A follower that has restarted its log at the leader's start offset has no epoch until its
+     * first batch. It is as recent as the logs that end before it, whose records were deleted.
+     */
+    private int epochOf(LogReport log) {
+        if (log.lastEpoch() >= 0 || !ranksEmptyLogs) {
+            return log.lastEpoch();
+        }
+        return readable()
+                .filter(other -> other.log().endOffset() <= log.startOffset())
+                .mapToInt(other -> other.log().lastEpoch())
+                .max()
+                .orElse(log.lastEpoch());
     }
 
     /** Whether the last leader has reused the offsets of committed records that it lacked. */
@@ -164,7 +186,7 @@ final class LongestLogRules {
                 .max(
                         Comparator.comparingLong((ReplicaReported each) ->
                                         isEpochMisleading ? each.log().endOffset() : 0)
-                                .thenComparing(COMPLETENESS))
+                                .thenComparing(completeness))
                 .map(best -> elect(best, ChangeReason.UNCLEAN_LEADER_ELECTED))
                 .orElse(null);
     }

@@ -58,15 +58,16 @@ class ReplicaReportRulesTest {
 
     private ReportReplicas reportOf(
             int broker, Condition condition, int epoch, long end, long committed) {
+        return reportOf(broker, new LogReport(condition, epoch, 0, end, committed));
+    }
+
+    private ReportReplicas reportOf(int broker, LogReport log) {
         return new ReportReplicas(
                 broker,
                 given.epoch(broker),
                 List.of(
                         new ReplicaReport(
-                                given.image.topic("t").id(),
-                                0,
-                                partition().partitionEpoch(),
-                                new LogReport(condition, epoch, 0, end, committed))));
+                                given.image.topic("t").id(), 0, partition().partitionEpoch(), log)));
     }
 
     private void report(int broker, Condition condition, long end, long committed) {
@@ -113,6 +114,48 @@ class ReplicaReportRulesTest {
 
         given.when(new ElectLeaders(true, null));
         assertThat(partition().leader()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "11, 188, 0, 2",
+        "11, 200, 0, 2",
+        "11, 188, 9223372036854775807, 2",
+        "11, 201, 0, 3",
+        "10, 188, 0, 3"
+    })
+    void anEmptyLogIsElectedOverThoseWithOnlyDeletedRecords(
+            short level, long otherEnd, long committed, int elected) {
+        given.when(new UpdateFeature(FeatureRules.RULES, level, level < 11));
+        restartAll();
+
+        electAmongEmptyLogAnd(otherEnd, committed);
+
+        assertThat(partition().leader()).isEqualTo(elected);
+    }
+
+    @Test
+    void afterAnUncleanElectionAnEmptyLogMayHaveOlderOffsets() {
+        restartAll();
+        stop(1);
+        start(2);
+        given.when(new ElectLeaders(true, null));
+        start(1);
+        report(2, Condition.INCOMPLETE, 0, 0);
+
+        electAmongEmptyLogAnd(188, 0);
+
+        assertThat(partition().leader()).isEqualTo(3);
+    }
+
+    /** Broker 1 has lost its log, and broker 2 has restarted its own at offset 200. */
+    private void electAmongEmptyLogAnd(long otherEnd, long committed) {
+        given.when(reportOf(1, new LogReport(Condition.INCOMPLETE, -1, 0, 0, committed)));
+        List.of(2, 3).forEach(this::start);
+        given.when(reportOf(2, new LogReport(Condition.INCOMPLETE, -1, 200, 200, 0)));
+        given.when(reportOf(3, new LogReport(Condition.INTACT, 0, 118, otherEnd, 0)));
+        assertThat(partition().hasLeader()).isEqualTo(committed == 0);
+        given.when(new ElectLeaders(true, null));
     }
 
     @Test

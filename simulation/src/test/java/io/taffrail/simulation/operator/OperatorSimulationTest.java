@@ -46,6 +46,11 @@ class OperatorSimulationTest {
     }
 
     @Test
+    void anEmptyLogIsElectedOverOneThatMissedADeletion() {
+        assertThat(runSeeds(622_468_399, 1).getFirst()).containsKey(Action.EMPTY_DIRECTORY);
+    }
+
+    @Test
     void aSeedGivesTheSameRunEachTime() {
         var first = new OperatorSimulation(11);
         var second = new OperatorSimulation(11);

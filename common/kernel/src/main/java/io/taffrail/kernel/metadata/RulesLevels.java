@@ -174,6 +174,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, a gateway's fetch names the largest batch that it can hold. */
     public static final short BATCH_LIMITS = 11;
 
+    /** From this level on, an election prefers an empty log to those that end before its start. */
+    public static final short RANKED_EMPTY_LOGS = 11;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }
