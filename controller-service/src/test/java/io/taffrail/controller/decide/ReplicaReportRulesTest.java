@@ -67,7 +67,10 @@ class ReplicaReportRulesTest {
                 given.epoch(broker),
                 List.of(
                         new ReplicaReport(
-                                given.image.topic("t").id(), 0, partition().partitionEpoch(), log)));
+                                given.image.topic("t").id(),
+                                0,
+                                partition().partitionEpoch(),
+                                log)));
     }
 
     private void report(int broker, Condition condition, long end, long committed) {
