@@ -32,14 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LongestLogRules {
 
-    private final Comparator<ReplicaReported> completeness =
-            Comparator.comparing(
-                            (ReplicaReported each) -> each.log().condition() != Condition.DAMAGED)
-                    .thenComparingInt(each -> epochOf(each.log()))
-                    .thenComparingLong(each -> each.log().endOffset())
-                    .thenComparingLong(each -> each.log().startOffset())
-                    .thenComparing(each -> each.log().condition(), Comparator.reverseOrder());
-
     private final MetadataImage image;
     private final PartitionImage partition;
     private final boolean ranksEmptyLogs;
@@ -131,6 +123,7 @@ final class LongestLogRules {
                                 areAllDamaged || each.log().condition() != Condition.DAMAGED)
                         .filter(each -> each.log().endOffset() >= needed)
                         .toList();
+        Comparator<ReplicaReported> completeness = completeness(candidates);
         return candidates.stream()
                 .filter(each ->
                         candidates.stream()
@@ -141,17 +134,28 @@ final class LongestLogRules {
                 .orElse(null);
     }
 
+    private Comparator<ReplicaReported> completeness(List<ReplicaReported> candidates) {
+        return Comparator.comparing(
+                        (ReplicaReported each) -> each.log().condition() != Condition.DAMAGED)
+                .thenComparingInt(each -> epochOf(each.log(), candidates))
+                .thenComparingLong(each -> each.log().endOffset())
+                .thenComparingLong(each -> each.log().startOffset())
+                .thenComparing(each -> each.log().condition(), Comparator.reverseOrder());
+    }
+
     /**
      * A follower that has restarted its log at the leader's start offset has no epoch until its
-     * first batch. It is as recent as the logs that end before it, whose records were deleted.
+     * first batch. It takes the place of a candidate that ends before it, whose records were deleted.
      */
-    private int epochOf(LogReport log) {
+    private int epochOf(LogReport log, List<ReplicaReported> candidates) {
         if (log.lastEpoch() >= 0 || !ranksEmptyLogs) {
             return log.lastEpoch();
         }
-        return readable()
-                .filter(other -> other.log().endOffset() <= log.startOffset())
-                .mapToInt(other -> other.log().lastEpoch())
+        return candidates.stream()
+                .map(ReplicaReported::log)
+                .filter(other -> other.condition() != Condition.DAMAGED)
+                .filter(other -> other.endOffset() <= log.startOffset())
+                .mapToInt(LogReport::lastEpoch)
                 .max()
                 .orElse(log.lastEpoch());
     }
@@ -181,12 +185,13 @@ final class LongestLogRules {
     @Nullable Elected longestUnclean(IntPredicate canLead) {
         // An outdated leader has the newest epoch.
         boolean isEpochMisleading = aheadOfLeader().findAny().isPresent();
-        return readable()
-                .filter(each -> canLead.test(each.nodeId()))
+        List<ReplicaReported> candidates =
+                readable().filter(each -> canLead.test(each.nodeId())).toList();
+        return candidates.stream()
                 .max(
                         Comparator.comparingLong((ReplicaReported each) ->
                                         isEpochMisleading ? each.log().endOffset() : 0)
-                                .thenComparing(completeness))
+                                .thenComparing(completeness(candidates)))
                 .map(best -> elect(best, ChangeReason.UNCLEAN_LEADER_ELECTED))
                 .orElse(null);
     }

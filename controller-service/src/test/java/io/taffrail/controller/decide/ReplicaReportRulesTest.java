@@ -151,6 +151,18 @@ class ReplicaReportRulesTest {
         assertThat(partition().leader()).isEqualTo(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"INTACT, 200", "DAMAGED, 200", "DAMAGED, 0"})
+    void anEmptyLogDoesNotTakeTheEpochOfOneThatCannotLead(Condition outdated, long committed) {
+        restartAll();
+        List.of(2, 3).forEach(this::start);
+        given.when(reportOf(3, new LogReport(Condition.AHEAD_OF_LEADER, 0, 200, 300, 151)));
+        given.when(reportOf(1, new LogReport(outdated, 2, 0, 150, 150)));
+        given.when(reportOf(2, new LogReport(Condition.INTACT, -1, 200, 200, committed)));
+
+        assertThat(partition().leader()).isEqualTo(3);
+    }
+
     /** Broker 1 has lost its log, and broker 2 has restarted its own at offset 200. */
     private void electAmongEmptyLogAnd(long otherEnd, long committed) {
         given.when(reportOf(1, new LogReport(Condition.INCOMPLETE, -1, 0, 0, committed)));
