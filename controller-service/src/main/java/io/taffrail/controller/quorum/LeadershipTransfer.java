@@ -109,7 +109,8 @@ final class LeadershipTransfer {
 
     /**
      * Waits for the successor to remove this controller. A successor rejects the request until the
-     * first entry of its term is committed.
+     * first entry of its term is committed. No later leader is asked: the successor may have stopped,
+     * and the remaining voters may then lack a majority.
      *
      * @param present the voters; the successor rejects the removal if they have changed
      */
@@ -119,11 +120,9 @@ final class LeadershipTransfer {
         long deadlineMs = clock.stopwatchMs() + REMOVAL_HAND_OVER_MS;
         while (true) {
             try {
-                QuorumConfig.Peer leader = otherLeader(status()).orElse(successor);
-                PeerProbe.changeMembers(leader, present, rest, config.keys());
+                PeerProbe.changeMembers(successor, present, rest, config.keys());
                 return new Accepted();
-            } catch (IOException | IllegalStateException e) {
-                // Ratis closes the log of a removed controller.
+            } catch (IOException e) {
                 if (clock.stopwatchMs() >= deadlineMs) {
                     return Rejected.because(
                             ErrorCode.REQUEST_TIMED_OUT,
@@ -160,7 +159,10 @@ final class LeadershipTransfer {
             if (status.leaderId() == config.nodeId()) {
                 return handOver(voter -> live.contains(voter.id()));
             }
-            return otherLeader(status);
+            return status.voters().stream()
+                    .filter(voter -> voter.id() == status.leaderId())
+                    .findFirst()
+                    .map(LeadershipTransfer::peer);
         } catch (IOException e) {
             LOG.info(
                     "controller {} could not transfer leadership for its removal: {}",
@@ -168,13 +170,6 @@ final class LeadershipTransfer {
                     e.getMessage());
             return Optional.empty();
         }
-    }
-
-    private Optional<QuorumConfig.Peer> otherLeader(QuorumStatus status) {
-        return status.voters().stream()
-                .filter(voter -> voter.id() == status.leaderId() && voter.id() != config.nodeId())
-                .findFirst()
-                .map(LeadershipTransfer::peer);
     }
 
     private static void pause() {

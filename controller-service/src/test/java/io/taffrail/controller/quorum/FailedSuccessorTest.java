@@ -2,11 +2,13 @@ package io.taffrail.controller.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.springframework.test.util.ReflectionTestUtils.getField;
 
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.Rejected;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -104,6 +106,20 @@ class FailedSuccessorTest {
         CodeInjectionForTesting.remove(REQUEST_VOTE);
         awaitWrite();
         assertThat(controllers.leader().quorum().voters()).hasSize(3);
+    }
+
+    @Test
+    void noOtherLeaderIsAskedIfTheSuccessorStopsAfterTheProbe() throws Exception {
+        var all = List.of(controllers.peer(1), controllers.peer(2), controllers.peer(3));
+        controllers.kill(leaderId);
+        awaitWrite();
+        Object voters = getField(controllers.log(controllers.follower()), "voters");
+        var transfer = (LeadershipTransfer) getField(voters, "transfer");
+
+        assertThat(transfer.removeItself(controllers.peer(leaderId), all))
+                .isInstanceOf(Rejected.class);
+
+        awaitWrite();
     }
 
     @Test
