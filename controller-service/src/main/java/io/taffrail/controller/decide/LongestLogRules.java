@@ -145,7 +145,8 @@ final class LongestLogRules {
 
     /**
      * A follower that has restarted its log at the leader's start offset has no epoch until its
-     * first batch. It takes the place of a candidate that ends before it, whose records were deleted.
+     * first batch. It takes the place of a candidate that ends before it, whose records were
+     * deleted.
      */
     private int epochOf(LogReport log, List<ReplicaReported> candidates) {
         if (log.lastEpoch() >= 0 || !ranksEmptyLogs) {

@@ -109,8 +109,8 @@ final class LeadershipTransfer {
 
     /**
      * Waits for the successor to remove this controller. A successor rejects the request until the
-     * first entry of its term is committed. No later leader is asked: the successor may have stopped,
-     * and the remaining voters may then lack a majority.
+     * first entry of its term is committed. No later leader is asked: the successor may have
+     * stopped, and the remaining voters may then lack a majority.
      *
      * @param present the voters; the successor rejects the removal if they have changed
      */
