@@ -42,7 +42,15 @@ final class LogTrim {
     /** Expires idle producers, and deletes retired files whose delay has elapsed. */
     void tidy(long producerExpirationMs, long nowMs) {
         state.producers.expire(nowMs, producerExpirationMs);
-        retired.deleteDue(nowMs);
+        // After a reset, the retired files show recovery that the earlier segments were not lost.
+        if (!isStartStale() || isScarce()) {
+            retired.deleteDue(nowMs);
+        }
+    }
+
+    /** Whether the epoch checkpoint still has a start offset before the first segment. */
+    private boolean isStartStale() {
+        return state.segments.getFirst().baseOffset() > state.syncedStartOffset();
     }
 
     /**
@@ -251,7 +259,7 @@ final class LogTrim {
      * rebuilds the epochs instead of reporting the segments as lost. The next sync writes it again.
      */
     private void forgetStaleStart() throws IOException {
-        if (state.segments.getFirst().baseOffset() > state.syncedStartOffset()) {
+        if (isStartStale()) {
             // Until the segments are durably renamed, the file hides their deleted records.
             state.disk.syncDirectory(state.directory);
             state.disk.delete(state.directory.resolve(LogFiles.LEADER_EPOCHS));

@@ -320,6 +320,27 @@ class PartitionLogTest {
     }
 
     @Test
+    void aCrashAfterStartingOverIsNotTakenForLostSegments() throws IOException {
+        at.append(batch(3));
+        at.sync();
+        at.log.truncateFullyAndStartAt(100, NOW_MS);
+        at.log.tidy(Long.MAX_VALUE, NOW_MS + 3_600_000);
+
+        assertThat(at.open().recoveryReport().lacksStart()).isFalse();
+    }
+
+    @Test
+    void theOldSegmentsAreDeletedOnceTheNewStartIsDurable() throws IOException {
+        at.append(batch(3));
+        at.log.truncateFullyAndStartAt(100, NOW_MS);
+        at.sync();
+
+        at.log.tidy(Long.MAX_VALUE, NOW_MS + 3_600_000);
+
+        assertThat(at.directory).isDirectoryNotContaining("glob:**.deleted");
+    }
+
+    @Test
     void aTimestampLookupFindsTheExactRecord() throws IOException {
         at.log.configure(LogConfig.DEFAULT.withSegmentBytes(2000).withIndexIntervalBytes(100));
         for (int i = 0; i < 30; i++) {
