@@ -88,6 +88,7 @@ class FileHandlesTest {
     void aFullyTruncatedLogEventuallyReleasesItsOldHandles() throws IOException {
         fill();
         at.log.truncateFullyAndStartAt(1000, NOW_MS);
+        at.sync();
         at.log.maintain(1000, Long.MAX_VALUE, NOW_MS + at.config.fileDeleteDelayMs());
         assertThat(disk.openFiles()).noneMatch(name -> name.startsWith(FIRST));
     }
