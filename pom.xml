@@ -28,12 +28,12 @@
     <module>gateway-service</module>
     <module>web-ui</module>
     <module>standalone</module>
-    <module>copy</module>
+    <module>backup-mirror</module>
     <module>cli</module>
     <module>connect-plugin</module>
-    <module>system-tests</module>
-    <module>simulation</module>
-    <module>faults</module>
+    <module>testing/system-tests</module>
+    <module>testing/simulation</module>
+    <module>testing/faults</module>
     <module>bench</module>
     <module>deploy</module>
   </modules>
@@ -126,7 +126,7 @@
       <dependency><groupId>io.taffrail</groupId><artifactId>web-ui</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>standalone</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>object-store</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.taffrail</groupId><artifactId>copy</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.taffrail</groupId><artifactId>backup-mirror</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>faults</artifactId><version>${project.version}</version></dependency>

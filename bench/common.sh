@@ -1,8 +1,8 @@
 # What both benchmarks share: the build, servers that are started and stopped by their own pid, and medians.
 # Sourced with `home` set to the root of the tree.
 
-# shellcheck source=../deploy/tools/jdk.sh
-source "$home/deploy/tools/jdk.sh"
+# shellcheck source=../tools/jdk.sh
+source "$home/tools/jdk.sh"
 
 target=$home/bench/target
 run_folder=$target/run
@@ -23,8 +23,8 @@ fail() { say "$*"; exit 1; }
 build() {
   (cd "$home" && ./taffrail build) >&2
   say "building the loads …"
-  rm -rf "$target/lib" "$home/faults/target/lib"
-  (cd "$home" && mvn -q -Pquick -DskipTests -pl bench,faults -am package) >&2
+  rm -rf "$target/lib" "$home/testing/faults/target/lib"
+  (cd "$home" && mvn -q -Pquick -DskipTests -pl bench,testing/faults -am package) >&2
   touch "$target/.built"
 }
 

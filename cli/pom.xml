@@ -13,7 +13,7 @@
     <dependency><groupId>io.taffrail</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>schema-formats</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>sql</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>copy</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>backup-mirror</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>

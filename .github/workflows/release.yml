@@ -20,19 +20,19 @@ jobs:
       - uses: actions/checkout@v4
       - name: Check that the tag is the version in the POM
         if: github.ref_type == 'tag'
-        run: test "$GITHUB_REF_NAME" = "v$(deploy/release version)"
+        run: test "$GITHUB_REF_NAME" = "v$(tools/release version)"
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 25, cache: maven}
       - uses: actions/setup-node@v4
         with: {node-version: 22}
-      - run: deploy/release packages smoke
+      - run: tools/release packages smoke
       - uses: actions/upload-artifact@v4
         with:
           name: packages-${{ matrix.runner }}
           path: target/release
           if-no-files-found: error
       - if: runner.os == 'Linux'
-        run: sudo apt-get update -qq && sudo apt-get install -y -qq buildah && deploy/release images
+        run: sudo apt-get update -qq && sudo apt-get install -y -qq buildah && tools/release images
         env:
           # Buildah does not assume a registry.
           BASE_IMAGE: docker.io/library/eclipse-temurin:25-jre
@@ -62,7 +62,7 @@ jobs:
         with: {pattern: "packages-*", path: target/release, merge-multiple: true}
       - uses: actions/download-artifact@v4
         with: {pattern: "images-*", path: target/release-images, merge-multiple: true}
-      - run: deploy/release index chart npm sbom checksums
+      - run: tools/release index chart npm sbom checksums
       - uses: actions/upload-artifact@v4
         with:
           name: release

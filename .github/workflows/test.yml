@@ -21,7 +21,7 @@ jobs:
       - uses: actions/checkout@v4
       - id: list
         run: |
-          case $GITHUB_EVENT_NAME in schedule | workflow_dispatch) parts=deploy/tools/swarm-parts.txt ;; *) parts=/dev/null ;; esac
+          case $GITHUB_EVENT_NAME in schedule | workflow_dispatch) parts=tools/swarm-parts.txt ;; *) parts=/dev/null ;; esac
           echo "runs=$(jq -cnR '["--full", (inputs | "--swarm " + split(" ")[0])]' "$parts")" >>"$GITHUB_OUTPUT"
 
   test:
@@ -74,4 +74,4 @@ jobs:
         with: {distribution: temurin, java-version: 25, cache: maven}
       - uses: actions/setup-node@v4
         with: {node-version: 22}
-      - run: deploy/release packages smoke
+      - run: tools/release packages smoke

@@ -3,7 +3,7 @@
 #   ./taffrail build
 #   docker build -f deploy/image/Dockerfile --target standalone -t taffrail .      (or controller, broker, gateway)
 #
-# Any image with a JDK or JRE 25, bash and useradd will do; where none can be pulled, deploy/tools/base-image.sh makes one.
+# Any image with a JDK or JRE 25, bash and useradd will do; where none can be pulled, tools/base-image.sh makes one.
 ARG BASE_IMAGE=eclipse-temurin:25-jre
 
 # COPY keeps the modes that the builder's umask gave the files. They are corrected in separate stages, so that no image holds the jars twice.

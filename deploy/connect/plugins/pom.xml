@@ -6,7 +6,7 @@
   <artifactId>connect-plugins</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
-  <description>The plugins of `taffrail connector install`, one per profile, with the connector first. Run deploy/connect/pin after a change.</description>
+  <description>The plugins of `taffrail connector install`, one per profile, with the connector first. Run tools/pin-connect after a change.</description>
 
   <properties>
     <debezium.version>3.8.0.Final</debezium.version>

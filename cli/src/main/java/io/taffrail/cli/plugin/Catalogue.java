@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What can be installed by name. {@code deploy/connect/pin} resolves each entry into a resource
+ * What can be installed by name. {@code tools/pin-connect} resolves each entry into a resource
  * that lists its jars, so that an installation needs no dependency resolver.
  */
 enum Catalogue {

@@ -36,7 +36,7 @@ class CatalogueTest {
                         .toList();
 
         assertThat(entry.in("").jars().stream().map(jar -> jar.in(Path.of("")).toString()))
-                .as("run deploy/connect/pin")
+                .as("run tools/pin-connect")
                 .startsWith(declared.getFirst())
                 .containsAll(declared)
                 .doesNotHaveDuplicates();

@@ -127,7 +127,7 @@ final class Engine {
                 Files.isDirectory(TREE.resolve("target/dist/lib")),
                 "nothing is built that could go into an image: run ./taffrail build first");
         if (!hasLocalBase() && has("debootstrap")) {
-            run(TREE.resolve("deploy/tools/base-image.sh").toString(), LOCAL_BASE);
+            run(TREE.resolve("tools/base-image.sh").toString(), LOCAL_BASE);
         }
         for (String service : List.of("controller", "broker", "gateway")) {
             build(service, "taffrail-" + service);

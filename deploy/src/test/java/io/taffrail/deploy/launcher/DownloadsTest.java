@@ -30,12 +30,12 @@ class DownloadsTest {
     /** Creates a source tree, a PATH without build tools, and both distributions. */
     private static final String PREPARE =
             """
-            . deploy/tools/downloads.sh
+            . tools/downloads.sh
             has() { command -v "$1" >/dev/null; }
             tree="$WORK/source tree"
             mkdir -p "$tree/deploy/src" "$WORK/bin"
-            cp -R mvnw .mvn "$tree"
-            cp -R deploy/tools deploy/launcher "$tree/deploy"
+            cp -R mvnw .mvn tools "$tree"
+            cp -R deploy/launcher "$tree/deploy"
             cp -R deploy/src/main "$tree/deploy/src"
             for name in basename cat chmod cut dirname grep gzip id mkdir mktemp mv rm sed sha256sum shasum tar tr uname; do
               if has $name; then ln -s "$(command -v $name)" "$WORK/bin"; fi
@@ -62,7 +62,7 @@ class DownloadsTest {
             """
             home="$WORK/source tree" PATH=$WORK/bin
             . "$home/deploy/launcher/java.sh"
-            . "$home/deploy/tools/prerequisites.sh"
+            . "$home/tools/prerequisites.sh"
             require taffrail check_build_tools
             echo "uses $(mvn) $(node) $(npm)"
             """;

@@ -19,17 +19,17 @@ class ReleaseCheckTest {
 
     @BeforeEach
     void createRepository() throws Exception {
-        Files.createDirectories(tree.resolve("deploy/tools"));
-        Files.copy(Path.of("tools/release-check"), tree.resolve("deploy/tools/release-check"));
+        Files.createDirectories(tree.resolve("tools"));
+        Files.copy(Path.of("../tools/release-check"), tree.resolve("tools/release-check"));
         Shell created =
                 run(
                         """
                         mkdir bench target
                         echo target >.gitignore
-                        printf 'disks x\\nstorage y\\n' >deploy/tools/swarm-parts.txt
-                        echo 'echo 1.0.0' | tee deploy/release deploy/tools/earlier-release bench/upgrade bench/regression
+                        printf 'disks x\\nstorage y\\n' >tools/swarm-parts.txt
+                        echo 'echo 1.0.0' | tee tools/release tools/earlier-release bench/upgrade bench/regression
                         echo 'if [ -f "target/$2" ]; then . "target/$2"; fi' >test
-                        chmod -R +x test deploy bench
+                        chmod -R +x test tools bench
                         git init -q && git config user.name test && git config user.email test@example.com
                         git config commit.gpgsign false && git add . && git commit -qm first
                         """);
@@ -87,7 +87,7 @@ class ReleaseCheckTest {
 
     @Test
     void theResultsOfAnotherVersionDoNotCount() throws Exception {
-        run("check && echo 'echo 1.1.0' >deploy/release && git commit -qam next");
+        run("check && echo 'echo 1.1.0' >tools/release && git commit -qam next");
 
         assertThat(run("check disks").output())
                 .containsPattern("disks .* passed")
@@ -100,7 +100,7 @@ class ReleaseCheckTest {
                 Duration.ofSeconds(60),
                 "sh",
                 "-ec",
-                "exec 2>&1; cd \"$0\"; check() { deploy/tools/release-check \"$@\"; }; " + script,
+                "exec 2>&1; cd \"$0\"; check() { tools/release-check \"$@\"; }; " + script,
                 tree.toString());
     }
 }

@@ -24,7 +24,7 @@ class SwarmPartsTest {
     private static final Pattern TAG = Pattern.compile("(?m)^ *@(?:[\\w.]+\\.)?Tag\\(\"?([^\")]*)");
 
     private static List<String> parts() throws IOException {
-        return Files.readAllLines(TREE.resolve("deploy/tools/swarm-parts.txt")).stream()
+        return Files.readAllLines(TREE.resolve("tools/swarm-parts.txt")).stream()
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .toList();
     }

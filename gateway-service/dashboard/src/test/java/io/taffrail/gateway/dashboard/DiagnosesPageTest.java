@@ -18,8 +18,8 @@ class DiagnosesPageTest {
     private static final Path ROOT = Path.of("..", "..");
     private static final List<String> TESTS =
             List.of(
-                    "system-tests/src/test",
-                    "faults/src/main",
+                    "testing/system-tests/src/test",
+                    "testing/faults/src/main",
                     "gateway-service/app/src/test",
                     "gateway-service/records-api/src/test",
                     "gateway-service/dashboard/src/test");
