@@ -36,6 +36,7 @@
     <module>testing/faults</module>
     <module>bench</module>
     <module>deploy</module>
+    <module>tools</module>
   </modules>
 
   <properties>

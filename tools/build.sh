@@ -1,6 +1,9 @@
 # shellcheck shell=sh disable=SC2154
 # Builds the source tree into target/dist. Sourced by ./taffrail.
 
+# shellcheck source=tools/pipes.sh
+. "$home/tools/pipes.sh"
+
 # The list of the sources that were built. It appears when a build is complete, and has the time at which that build started.
 built=$dist/.sources
 
@@ -88,11 +91,12 @@ show_progress() {
   done
 }
 
+log_build() { tee "$log" | show_progress >&2; }
+
 run_maven() ( # arguments
   cd "$home" || exit
   log=$home/target/build.log
-  mvn -Dstyle.color=never "$@" </dev/null 2>&1 | tee "$log" | show_progress >&2
-  if ! grep -q 'BUILD SUCCESS' "$log"; then
+  if ! through log_build mvn -Dstyle.color=never "$@" </dev/null; then
     grep -v -e 'INFO]' -e '^$' "$log" | tail -n 40 >&2
     echo "taffrail: the build failed. The full log is $log" >&2
     exit 1

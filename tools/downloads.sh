@@ -12,13 +12,8 @@ get_maven() {
   export PATH="$PATH:$home/tools/wrapper"
 }
 
-# curl comes first, because it uses the machine's proxy and trusted CAs.
 download() { # URL, file
-  if has curl; then
-    curl -fsSL --connect-timeout 30 --speed-limit 1 --speed-time 60 -o "$2" "$1"
-  else
-    "$JAVA_HOME/bin/java" "$home/deploy/src/main/java/io/taffrail/deploy/download/Download.java" "$1" "$2"
-  fi </dev/null
+  curl -fsSL --connect-timeout 30 --speed-limit 1 --speed-time 60 -o "$2" "$1" </dev/null
 }
 
 sha256() { # file

@@ -66,7 +66,12 @@ check_build_tools() {
     return
   fi
   has mvn || get_maven || lacks Maven maven maven maven maven
-  has_node || get_node || check_node
+  if has_node; then return; fi
+  if node_platform >/dev/null && ! has curl; then
+    lacks 'curl (to download Node.js)' curl curl curl curl
+  else
+    get_node || check_node
+  fi
 }
 
 install_command() { # prefix

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The scripts with only BusyBox's tools in PATH, and without setsid, which macOS lacks. */
+/**
+ * The scripts with only BusyBox's tools and curl in PATH, and without setsid, which macOS lacks.
+ */
 @Tag("system")
 class PortableScriptsTest {
 
@@ -37,6 +39,7 @@ class PortableScriptsTest {
             }
         }
         Files.createSymbolicLink(tools.resolve("dash"), program("dash"));
+        Files.createSymbolicLink(tools.resolve("curl"), program("curl"));
     }
 
     private static Path program(String name) throws Exception {

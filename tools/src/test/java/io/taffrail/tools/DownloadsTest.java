@@ -1,16 +1,14 @@
-package io.taffrail.deploy.launcher;
+package io.taffrail.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import io.taffrail.deploy.containers.Shell;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The build's downloads of Maven and Node.js, from a server on loopback. */
 @Tag("system")
 class DownloadsTest {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /** Creates a source tree, a PATH without build tools, and both distributions. */
     private static final String PREPARE =
@@ -33,11 +30,10 @@ class DownloadsTest {
             . tools/downloads.sh
             has() { command -v "$1" >/dev/null; }
             tree="$WORK/source tree"
-            mkdir -p "$tree/deploy/src" "$WORK/bin"
+            mkdir -p "$tree/deploy" "$WORK/bin"
             cp -R mvnw .mvn tools "$tree"
             cp -R deploy/launcher "$tree/deploy"
-            cp -R deploy/src/main "$tree/deploy/src"
-            for name in basename cat chmod cut dirname grep gzip id mkdir mktemp mv rm sed sha256sum shasum tar tr uname; do
+            for name in basename cat chmod curl cut dirname grep gzip id mkdir mktemp mv rm sed sha256sum shasum tar tr uname; do
               if has $name; then ln -s "$(command -v $name)" "$WORK/bin"; fi
             done
             cd "$WORK"
@@ -99,26 +95,21 @@ class DownloadsTest {
         server.stop(0);
     }
 
-    private Shell run(String script) throws Exception {
+    private Script run(String script) throws Exception {
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
-        return Shell.run(
-                Map.of(),
-                LIMIT,
-                "env",
-                "-i",
-                "PATH=" + System.getenv("PATH"),
-                "WORK=" + work,
-                "HOME=" + work.resolve("my home"),
-                "JAVA_HOME=" + System.getProperty("java.home"),
-                "MVNW_REPOURL=" + url + "/maven",
-                "TAFFRAIL_NODE_MIRROR=" + url + "/node/",
-                "sh",
-                "-euc",
+        return Script.run(
+                Script.TREE,
+                Map.of(
+                        "WORK", work.toString(),
+                        "HOME", work.resolve("my home").toString(),
+                        "JAVA_HOME", System.getProperty("java.home"),
+                        "MVNW_REPOURL", url + "/maven",
+                        "TAFFRAIL_NODE_MIRROR", url + "/node/"),
                 script);
     }
 
     private String succeed(String script) throws Exception {
-        Shell done = run(script);
+        Script done = run(script);
         assertThat(done.exitCode()).as(done.output()).isZero();
         return done.output();
     }
@@ -130,12 +121,8 @@ class DownloadsTest {
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
-    private void installCurl() throws Exception {
-        succeed("ln -s \"$(command -v curl)\" \"$WORK/bin\"");
-    }
-
     @Test
-    void aJdkIsEnoughAndEachToolIsDownloadedOnce() throws Exception {
+    void aJdkAndCurlAreEnoughAndEachToolIsDownloadedOnce() throws Exception {
         assertThat(succeed(BUILD))
                 .contains("downloading Maven", "downloading Node.js")
                 .endsWith(DOWNLOADED);
@@ -156,8 +143,20 @@ class DownloadsTest {
     }
 
     @Test
+    void curlIsRequiredOnlyToDownloadNode() throws Exception {
+        Files.delete(work.resolve("bin/curl"));
+
+        Script failed = run(BUILD);
+
+        assertThat(failed.exitCode()).isOne();
+        assertThat(failed.output()).contains("missing prerequisites: curl (to download Node.js)");
+        install("node", "v20.19.0");
+        install("npm", "npm-installed");
+        assertThat(succeed(BUILD)).endsWith("uses mvn-downloaded v20.19.0 npm-installed\n");
+    }
+
+    @Test
     void anOldNodeIsNotUsed() throws Exception {
-        installCurl();
         install("node", "v18.19.0");
         install("npm", "npm-installed");
 
@@ -167,11 +166,10 @@ class DownloadsTest {
     @ParameterizedTest
     @ValueSource(strings = {"*.tar.gz", "*.zip"})
     void aChangedArchiveIsRejectedAndTheNextBuildDownloadsItAgain(String archive) throws Exception {
-        installCurl();
         String find = "file=$(find \"$WORK/served\" -name '" + archive + "'); ";
         succeed(find + "cp \"$file\" \"$WORK/intact\"; echo >>\"$file\"");
 
-        Shell rejected = run(BUILD);
+        Script rejected = run(BUILD);
 
         assertThat(rejected.exitCode()).isOne();
         assertThat(rejected.output())
@@ -183,10 +181,9 @@ class DownloadsTest {
 
     @Test
     void aFailedDownloadNamesTheRemedyAndLeavesNothing() throws Exception {
-        installCurl();
         succeed("rm \"$WORK\"/served/node/*/*.tar.gz");
 
-        Shell failed = run(BUILD);
+        Script failed = run(BUILD);
 
         assertThat(failed.exitCode()).isOne();
         assertThat(failed.output())

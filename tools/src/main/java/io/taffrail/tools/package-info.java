@@ -1,5 +1,5 @@
 /** The summary that {@code ./test} prints. It runs on one thread. */
 @NullMarked
-package io.taffrail.deploy.report;
+package io.taffrail.tools;
 
 import org.jspecify.annotations.NullMarked;

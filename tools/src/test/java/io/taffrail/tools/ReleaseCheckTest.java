@@ -1,27 +1,27 @@
-package io.taffrail.deploy.report;
+package io.taffrail.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.deploy.containers.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script in a small repository, whose steps print what a file of their name says. */
+@Tag("system")
 class ReleaseCheckTest {
     @TempDir Path tree;
 
     @BeforeEach
     void createRepository() throws Exception {
         Files.createDirectories(tree.resolve("tools"));
-        Files.copy(Path.of("../tools/release-check"), tree.resolve("tools/release-check"));
-        Shell created =
+        Files.copy(Script.TREE.resolve("tools/release-check"), tree.resolve("tools/release-check"));
+        Script created =
                 run(
                         """
                         mkdir bench target
@@ -57,7 +57,7 @@ class ReleaseCheckTest {
                 .containsPattern("disks .* passed")
                 .containsPattern("storage .* " + result);
 
-        Shell resumed = run("rm target/storage && check");
+        Script resumed = run("rm target/storage && check");
 
         assertThat(resumed.exitCode()).isZero();
         assertThat(resumed.output()).contains("storage: passed").doesNotContain("disks: ");
@@ -76,13 +76,13 @@ class ReleaseCheckTest {
     }
 
     @Test
-    void committedResultsAreResumedInAnotherClone() throws Exception {
-        run("check disks || git add . && git commit -qm results && git clone -q . target/clone");
+    void namedStepsDecideTheStatusAndLeaveTheTreeUnchanged() throws Exception {
+        Files.writeString(tree.resolve("target/storage"), "exit 1");
 
-        Shell resumed = run("cd target/clone && check");
-
-        assertThat(resumed.exitCode()).as(resumed.output()).isZero();
-        assertThat(resumed.output()).contains("storage: passed").doesNotContain("disks: ");
+        assertThat(run("check full disks").exitCode()).isZero();
+        assertThat(run("check storage disks").exitCode()).isOne();
+        assertThat(run("check dsks").output()).contains("unknown step", "storage");
+        assertThat(run("git status --porcelain").output()).isEmpty();
     }
 
     @Test
@@ -94,13 +94,7 @@ class ReleaseCheckTest {
                 .containsPattern("storage .* not run");
     }
 
-    private Shell run(String script) throws Exception {
-        return Shell.run(
-                Map.of(),
-                Duration.ofSeconds(60),
-                "sh",
-                "-ec",
-                "exec 2>&1; cd \"$0\"; check() { tools/release-check \"$@\"; }; " + script,
-                tree.toString());
+    private Script run(String script) throws Exception {
+        return Script.run(tree, Map.of(), "check() { tools/release-check \"$@\"; }; " + script);
     }
 }

@@ -1,4 +1,4 @@
-package io.taffrail.deploy.report;
+package io.taffrail.tools;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -35,20 +35,38 @@ public final class TestSummary {
     private final List<Suite> suites = new ArrayList<>();
     private final List<String> failed = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
+    private final List<String> modulesWithoutTests = new ArrayList<>();
     private int passed;
 
-    /** Arguments: the build's exit status, its duration in seconds, and the module directories. */
+    /**
+     * Arguments: the exit status of the stages, their duration in seconds, and the directories of
+     * the selected modules. The property {@code named.tests} says that the user has named tests,
+     * which not every module need have.
+     */
     public static void main(String[] arguments) throws IOException {
         var summary = new TestSummary();
+        boolean needsTests = System.getProperty("named.tests", "").isEmpty();
         for (String module : Arrays.asList(arguments).subList(2, arguments.length)) {
-            summary.read(Path.of(module, "target", "surefire-reports"));
+            summary.readModule(Path.of(module), needsTests);
         }
         boolean isCi = !System.getenv().getOrDefault("CI", "").isEmpty();
         int buildStatus = Integer.parseInt(arguments[0]);
         System.exit(summary.print(System.out, buildStatus, Long.parseLong(arguments[1]), isCi));
     }
 
-    void read(Path reports) throws IOException {
+    void readModule(Path module, boolean needsTests) throws IOException {
+        int before = total();
+        read(module.resolve("target", "surefire-reports"));
+        if (needsTests && total() == before) {
+            modulesWithoutTests.add(module.toString());
+        }
+    }
+
+    private int total() {
+        return passed + failed.size() + skipped.size();
+    }
+
+    private void read(Path reports) throws IOException {
         if (!Files.isDirectory(reports)) {
             return;
         }
@@ -141,9 +159,14 @@ public final class TestSummary {
         List<String> causes = new ArrayList<>();
         if (buildStatus != 0) {
             causes.add(
-                    "The build or a check failed, so some tests did not run. See the output above.");
-        } else if (passed + failed.size() == 0) {
+                    failed.isEmpty()
+                            ? "The build, a check or a test process failed. See the output above."
+                            : "The tests that follow a failure may not have run.");
+        }
+        if (buildStatus == 0 && passed + failed.size() == 0) {
             causes.add("No test ran.");
+        } else if (!modulesWithoutTests.isEmpty()) {
+            causes.add("No test ran in " + String.join(", ", modulesWithoutTests) + ".");
         }
         if (isCi && skipped.stream().anyMatch(line -> line.contains(MISSING_PROGRAM))) {
             causes.add("In CI, a test that is skipped because a program is missing is a failure.");

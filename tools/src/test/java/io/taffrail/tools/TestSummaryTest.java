@@ -1,4 +1,4 @@
-package io.taffrail.deploy.report;
+package io.taffrail.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,16 +7,25 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TestSummaryTest {
 
     private static final String PASSING = "<testcase name='works'/>";
 
-    @TempDir Path reports;
+    @TempDir Path module;
+    private Path reports;
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    @BeforeEach
+    void createReports() throws IOException {
+        reports = Files.createDirectories(module.resolve("target", "surefire-reports"));
+    }
 
     private void report(String name, String seconds, String tests) throws IOException {
         Files.writeString(
@@ -26,7 +35,7 @@ class TestSummaryTest {
 
     private int status(int buildStatus, boolean isCi) throws IOException {
         var summary = new TestSummary();
-        summary.read(reports);
+        summary.readModule(module, true);
         return summary.print(new PrintStream(printed), buildStatus, 61, isCi);
     }
 
@@ -79,6 +88,19 @@ class TestSummaryTest {
         assertThat(status(1, false)).isOne();
         Files.writeString(reports.resolve("TEST-B.xml"), "<testsuite name='B'><testc");
         assertThat(status(0, false)).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 0"})
+    void aModuleWithoutTestsFailsTheRunUnlessTestsAreNamed(boolean needsTests, int status)
+            throws IOException {
+        report("A", "1", PASSING);
+        var summary = new TestSummary();
+        summary.readModule(module, needsTests);
+        summary.readModule(Path.of("untested"), needsTests);
+
+        assertThat(summary.print(new PrintStream(printed), 0, 61, false)).isEqualTo(status);
+        assertThat(printed.toString().contains("No test ran in untested.")).isEqualTo(needsTests);
     }
 
     @Test

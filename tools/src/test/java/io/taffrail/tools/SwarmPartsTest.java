@@ -1,12 +1,9 @@
-package io.taffrail.deploy.report;
+package io.taffrail.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.deploy.containers.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +16,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A long test that belongs to no part would never run in the nightly workflow. */
 class SwarmPartsTest {
 
-    private static final Path TREE = Path.of("..");
     private static final Set<String> KINDS = Set.of("system", "smoke", "slow", "alone");
     private static final Pattern TAG = Pattern.compile("(?m)^ *@(?:[\\w.]+\\.)?Tag\\(\"?([^\")]*)");
 
     private static List<String> parts() throws IOException {
-        return Files.readAllLines(TREE.resolve("tools/swarm-parts.txt")).stream()
+        return Files.readAllLines(Script.TREE.resolve("tools/swarm-parts.txt")).stream()
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .toList();
     }
@@ -34,13 +30,14 @@ class SwarmPartsTest {
         List<String> parts = parts();
         Set<String> used = new HashSet<>();
         for (String file :
-                run("find . ( -name target -o -name node_modules ) -prune -o -path */src/test/java/*.java -print")
+                run("find . '(' -name target -o -name node_modules ')' -prune -o -path '*/src/test/java/*.java' -print")
                         .output()
                         .lines()
                         .toList()) {
             // The formatter puts a blank line between declarations, and none among their
             // annotations.
-            for (String declaration : Files.readString(TREE.resolve(file)).split("\n\n", -1)) {
+            for (String declaration :
+                    Files.readString(Script.TREE.resolve(file)).split("\n\n", -1)) {
                 List<String> tags =
                         TAG.matcher(declaration)
                                 .results()
@@ -62,7 +59,7 @@ class SwarmPartsTest {
 
     @Test
     void theContributorsPageSaysWhenToRunEachPart() throws IOException {
-        assertThat(Files.readString(TREE.resolve("CONTRIBUTING.md")))
+        assertThat(Files.readString(Script.TREE.resolve("CONTRIBUTING.md")))
                 .contains(parts().stream().map(part -> "\n| `" + part + "` | ").toList());
     }
 
@@ -74,13 +71,13 @@ class SwarmPartsTest {
         "--full -Dseed=1, cannot be combined"
     })
     void invalidArgumentsRunNothing(String arguments, String advice) throws Exception {
-        Shell test = run("./test " + arguments);
+        Script test = run("./test " + arguments);
 
         assertThat(test.exitCode()).isEqualTo(2);
         assertThat(test.output()).contains(advice);
     }
 
-    private static Shell run(String words) throws Exception {
-        return Shell.run(Map.of(), Duration.ofMinutes(1), words.split(" ", -1));
+    private static Script run(String script) throws Exception {
+        return Script.run(Script.TREE, Map.of(), script);
     }
 }
