@@ -58,8 +58,8 @@ class SwarmPartsTest {
     }
 
     @Test
-    void theContributorsPageSaysWhenToRunEachPart() throws IOException {
-        assertThat(Files.readString(Script.TREE.resolve("CONTRIBUTING.md")))
+    void theTestingPageSaysWhenToRunEachPart() throws IOException {
+        assertThat(Files.readString(Script.TREE.resolve("docs/internals/testing.md")))
                 .contains(parts().stream().map(part -> "\n| `" + part + "` | ").toList());
     }
 

@@ -37,9 +37,10 @@ class InternalsPagesTest {
         readSources(SourceTree.ROOT);
         List<String> missing = new ArrayList<>();
         try (Stream<Path> internals = Files.list(SourceTree.resolve("docs/internals"))) {
-            for (Path page :
-                    Stream.concat(internals, Stream.of(SourceTree.resolve("CONTRIBUTING.md")))
-                            .toList()) {
+            Stream<Path> others =
+                    Stream.of("CONTRIBUTING.md", "docs/decisions/0047-a-mirror-is-a-client.md")
+                            .map(SourceTree::resolve);
+            for (Path page : Stream.concat(internals, others).toList()) {
                 CITED.matcher(Files.readString(page))
                         .results()
                         .filter(name -> !exists(name.group(1), name.group(2)))
