@@ -139,7 +139,7 @@ public final class BrokerNode implements AutoCloseable {
         this.environment = environment;
         this.clock = environment.clock();
         this.incarnationId = environment.newId();
-        this.expired = new ExpiryLedger(incarnationId, () -> image().reportsLosses());
+        this.expired = new ExpiryLedger(incarnationId);
         this.observer = observer;
         this.disk = disk;
         this.access = new NodeAccess(config.properties());
@@ -231,7 +231,7 @@ public final class BrokerNode implements AutoCloseable {
             partitions = following;
             CompactionRunner compacting =
                     environment.newCompactor(
-                            following, CompactorSettings.of(link.image(), configs(link.image())));
+                            following, CompactorSettings.of(configs(link.image())));
             compactor = compacting;
             // Before any client connects: until this call, only the rules in this node's
             // configuration file apply.
@@ -243,13 +243,13 @@ public final class BrokerNode implements AutoCloseable {
                 following.follow(image);
                 tiers.follow(image);
                 isrChanges.follow(image);
-                compacting.follow(CompactorSettings.of(image, configs(image)));
+                compacting.follow(CompactorSettings.of(configs(image)));
             });
             var hungDisks =
                     new HungDisks(path ->
                             new DiskProbe(
                                     environment.disk(), path, environment.newWorker("disk-probe")));
-            link.fenceWhile(() -> hungDisks.isHung() || following.leadsOfflinePartition());
+            link.fenceWhile(hungDisks::isHung);
             link.whenUnfenced(contacts::onConfirmed);
             fetchers = replicas;
             queues =

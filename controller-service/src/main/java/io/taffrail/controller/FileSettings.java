@@ -9,7 +9,6 @@ import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +26,6 @@ final class FileSettings implements MetadataLog.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(FileSettings.class);
     private static final String PRINCIPAL = "Controller";
 
-    /** The first rules level at which all nodes can read these settings. */
-    private static final short LEVEL = 5;
-
     private final MetadataLog log;
     private final Loop loop;
     private final Map<String, String> settings;
@@ -44,7 +40,7 @@ final class FileSettings implements MetadataLog.Listener {
 
     @Override
     public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {
-        if (isReadable(after) && !isReadable(before)) {
+        if (before.clusterId().isEmpty() && !after.clusterId().isEmpty()) {
             loop.execute(this::write);
         }
     }
@@ -59,15 +55,11 @@ final class FileSettings implements MetadataLog.Listener {
         }
     }
 
-    private static boolean isReadable(MetadataImage image) {
-        return image.featureLevel(RulesLevels.FEATURE) >= LEVEL;
-    }
-
     private void write() {
         MetadataImage image = log.image();
         boolean isDue =
                 log.isLeader()
-                        && isReadable(image)
+                        && !image.clusterId().isEmpty()
                         && !image.configs(ConfigResource.CONTROLLERS).equals(settings);
         if (!isDue) {
             return;

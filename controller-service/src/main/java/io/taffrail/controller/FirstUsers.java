@@ -5,12 +5,10 @@ import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.CredentialEdit;
-import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.controller.quorum.MetadataLog;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.text.TextFile;
 import java.io.IOException;
@@ -39,12 +37,6 @@ public final class FirstUsers implements MetadataLog.Listener {
 
     /** User, mechanism, iterations, salt, stored key, server key. */
     private static final int FIELD_COUNT = 6;
-
-    /** The first rules level at which the metadata contains users. */
-    private static final short LEVEL = 5;
-
-    /** A broker and a gateway in the controller's own process. */
-    private static final int NODES_OF_ONE_PROCESS = 2;
 
     private final MetadataLog log;
     private final Loop loop;
@@ -96,9 +88,7 @@ public final class FirstUsers implements MetadataLog.Listener {
 
     @Override
     public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {
-        boolean isNew = before.clusterId().isEmpty() && !after.clusterId().isEmpty();
-        boolean isRaised = level(before) < LEVEL && level(after) >= LEVEL;
-        if (isNew || isRaised) {
+        if (before.clusterId().isEmpty() && !after.clusterId().isEmpty()) {
             loop.execute(this::add);
         }
     }
@@ -113,17 +103,13 @@ public final class FirstUsers implements MetadataLog.Listener {
         }
     }
 
-    private static short level(MetadataImage image) {
-        return image.featureLevel(RulesLevels.FEATURE);
-    }
-
     private void add() {
         addFirstUsers();
         resetPasswords();
     }
 
     private void resetPasswords() {
-        if (!log.isLeader() || level(log.image()) < LEVEL || !Files.exists(resetFile)) {
+        if (!log.isLeader() || log.image().clusterId().isEmpty() || !Files.exists(resetFile)) {
             return;
         }
         List<ControllerCommand> resets;
@@ -171,27 +157,9 @@ public final class FirstUsers implements MetadataLog.Listener {
         MetadataImage image = log.image();
         boolean isDue =
                 log.isLeader() && !image.clusterId().isEmpty() && image.access().users().isEmpty();
-        if (!isDue) {
-            return;
-        }
-        if (level(image) >= LEVEL) {
+        if (isDue) {
             passwords.forEach(
                     password -> log.propose(password, PRINCIPAL).thenAccept(FirstUsers::onReply));
-        } else if (log.quorum().voters().size() == 1
-                && image.nodes().size() <= NODES_OF_ONE_PROCESS) {
-            // Older data: no user can authenticate to raise the level, and no other node runs a
-            // different build.
-            log.propose(new UpdateFeature(RulesLevels.FEATURE, LEVEL, false), PRINCIPAL)
-                    .thenAccept(FirstUsers::onReply);
-        } else {
-            LOG.warn(
-                    "the cluster has no users yet, because it is at {} {}: raise it to {} (kafka-features"
-                            + " upgrade --feature {}={})",
-                    RulesLevels.FEATURE,
-                    level(image),
-                    LEVEL,
-                    RulesLevels.FEATURE,
-                    LEVEL);
         }
     }
 

@@ -9,7 +9,6 @@ import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CredentialEdit;
 import io.taffrail.controller.quorum.LocalMetadataLog;
 import io.taffrail.kernel.access.ScramCredential;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.ThreadLoop;
@@ -49,16 +48,6 @@ class FirstUsersTest {
         log.propose(new CreateCluster(), "Controller");
 
         await().untilAsserted(() -> assertThat(log.image().access().users()).contains("alice"));
-    }
-
-    @Test
-    void olderDataOfASingleNodeIsRaisedToTheLevelThatSupportsUsers() {
-        log.listen(new FirstUsers(log, loop, file));
-        log.start();
-        log.propose(new CreateCluster((short) 4), "Controller");
-
-        await().untilAsserted(() -> assertThat(log.image().access().users()).contains("alice"));
-        assertThat(log.image().featureLevel(RulesLevels.FEATURE)).isEqualTo((short) 5);
     }
 
     @Test

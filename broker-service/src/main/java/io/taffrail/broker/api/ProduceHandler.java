@@ -21,7 +21,6 @@ import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.api.WireIds;
@@ -212,7 +211,6 @@ final class ProduceHandler implements ApiHandler {
     private boolean takesCopiedKeys(Partition partition) {
         MetadataImage image = images.get();
         return partition.id().topic().equals(IdempotencyTopic.NAME)
-                && image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.STANDBYS
                 && image.topic(partition.id().topicId()) != null
                 && !image.configs(ConfigResource.topic(IdempotencyTopic.NAME))
                         .containsKey(BackupConfigs.IN_PROGRESS);
@@ -233,13 +231,7 @@ final class ProduceHandler implements ApiHandler {
                             "only a super user can restore or mirror " + partition.id()));
             return;
         }
-        MetadataImage image = images.get();
-        Rejection rejection = EarlierPromotion.rejection(image, partition.id().topic(), records);
-        if (rejection != null) {
-            operation.reject(partitionResponse, rejection);
-            return;
-        }
-        boolean reportsSkips = image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.STANDBYS;
+
         exchange.frame().retain();
         operation.expectOneMore();
         partition.append(
@@ -249,9 +241,7 @@ final class ProduceHandler implements ApiHandler {
                         exchange.receivedNs() + operation.request.timeoutMs() * 1_000_000L,
                         exchange.frame()::release,
                         result -> {
-                            if (reportsSkips
-                                    && result instanceof Appended done
-                                    && done.isDuplicate()) {
+                            if (result instanceof Appended done && done.isDuplicate()) {
                                 RestoredRecords.markSkipped(partitionResponse);
                             }
                             operation.onResult(partitionResponse, partition, result);

@@ -9,7 +9,6 @@ import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.storage.compact.LogCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction.Next;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -48,7 +47,6 @@ public final class Compactor implements CompactionRunner {
     // Guarded by this.
     private final List<Thread> threads = new ArrayList<>();
     private final Map<PartitionId, Long> notBeforeMs = new HashMap<>();
-    private boolean hasWarned;
 
     private volatile CompactorSettings settings;
 
@@ -70,7 +68,7 @@ public final class Compactor implements CompactionRunner {
     public synchronized void follow(CompactorSettings next) {
         settings = next;
         rate.limit(next.bytesPerS());
-        warnIfDisabled(next);
+
         threads.removeIf(thread -> !thread.isAlive());
         while (threads.size() < next.threads() && closing.getCount() > 0) {
             int number = threads.size();
@@ -78,25 +76,6 @@ public final class Compactor implements CompactionRunner {
             thread.setDaemon(true);
             threads.add(thread);
             thread.start();
-        }
-    }
-
-    /**
-     * After an upgrade from a version without compaction, an operator must enable it explicitly.
-     */
-    private void warnIfDisabled(CompactorSettings now) {
-        boolean shouldWarn =
-                !now.isAllowed()
-                        && !hasWarned
-                        && partitions.get().stream()
-                                .anyMatch(each -> each.compacting().isEnabled());
-        if (shouldWarn) {
-            hasWarned = true;
-            LOG.warn(
-                    "log compaction is disabled until all nodes run this version and taffrail.rules is at level"
-                            + " {}: kafka-features.sh --bootstrap-server … upgrade --feature taffrail.rules={}",
-                    RulesLevels.COMPACTED_LOGS,
-                    RulesLevels.COMPACTED_LOGS);
         }
     }
 

@@ -12,7 +12,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 
 /**
  * The latest offsets that expired in the partitions that this broker has led. Purges and compaction
@@ -31,7 +30,7 @@ public final class ExpiryLedger {
     }
 
     private final UUID incarnation;
-    private final BooleanSupplier isEnabled;
+
     private final NavigableMap<Long, ExpiredRange> bySequence = new TreeMap<>();
 
     /** The sequence numbers of each source's ranges, in the order of their offsets. */
@@ -43,13 +42,8 @@ public final class ExpiryLedger {
     /**
      * @param incarnation distinguishes this run's sequence numbers
      */
-    public ExpiryLedger(UUID incarnation, BooleanSupplier isEnabled) {
+    public ExpiryLedger(UUID incarnation) {
         this.incarnation = incarnation;
-        this.isEnabled = isEnabled;
-    }
-
-    public boolean isEnabled() {
-        return isEnabled.getAsBoolean();
     }
 
     /** The listener must not block. */

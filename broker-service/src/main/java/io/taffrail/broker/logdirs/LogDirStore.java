@@ -24,7 +24,6 @@ import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.LogReport.Condition;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -279,11 +278,6 @@ public final class LogDirStore implements LogStore {
     }
 
     @Override
-    public boolean reportsReplicas() {
-        return doubts.isEnabled();
-    }
-
-    @Override
     public boolean isMetadataVerified() {
         return doubts.isMetadataVerified();
     }
@@ -312,9 +306,6 @@ public final class LogDirStore implements LogStore {
     @Override
     public void follow(MetadataImage image, Set<UUID> unsyncedTopics) {
         doubts.follow(image, unsyncedTopics);
-        boolean mayWriteBehind =
-                image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.WRITE_BEHIND;
-        dirs.directories().forEach(each -> each.volume().busyFiles().enable(mayWriteBehind));
     }
 
     @Override

@@ -34,15 +34,8 @@ sealed interface LogDisposition {
 
     /**
      * @param isVerified whether the image is known not to be older than the log
-     * @param mayBeOutdated whether the replica may have been removed and added again unnoticed. Its
-     *     log may then have keys whose tombstones the other replicas have dropped since
      */
-    static LogDisposition of(
-            MetadataImage image,
-            PartitionId id,
-            int localId,
-            boolean isVerified,
-            boolean mayBeOutdated) {
+    static LogDisposition of(MetadataImage image, PartitionId id, int localId, boolean isVerified) {
         if (image.recovery().wasDeleted(id.topicId(), id.topic())) {
             return new Delete("its topic was deleted");
         }
@@ -59,19 +52,10 @@ sealed interface LogDisposition {
                             + id.topicId()
                             + " nor records its deletion");
         }
-        // From level 6 on, a follower learns from an ExpiryMark that it has missed tombstones.
-        boolean isOutdated =
-                mayBeOutdated
-                        && !image.hasReplicaReports()
-                        && partition.addingReplicas().contains(localId)
-                        && !partition.isEligible(localId);
-        if (partition.hasReplica(localId) && !isOutdated) {
+        if (partition.hasReplica(localId)) {
             return new Keep();
         }
-        String why =
-                isOutdated
-                        ? "it may be left over from an earlier assignment"
-                        : "it is assigned to other brokers";
+        String why = "it is assigned to other brokers";
         return isVerified && !partition.isr().isEmpty() ? new Delete(why) : new SetAside(why);
     }
 }

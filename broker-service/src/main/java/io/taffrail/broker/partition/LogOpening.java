@@ -70,9 +70,7 @@ final class LogOpening {
         PartitionLog log = store.open(id, isNewHere, config, loop);
         // A log is ahead of the metadata only if the metadata was restored. Its epochs must not be
         // reused.
-        if (leaderEpoch >= 0
-                && log.view().leaderEpochs().latest() > leaderEpoch
-                && store.reportsReplicas()) {
+        if (leaderEpoch >= 0 && log.view().leaderEpochs().latest() > leaderEpoch) {
             store.raiseDoubt(id);
             throw new LogInDoubtException(id);
         }

@@ -105,12 +105,6 @@ public interface LogStore {
     /** Whether the metadata is known to include everything that this broker saw in its last run. */
     boolean isMetadataVerified();
 
-    /**
-     * Whether the cluster's feature level supports replica reports; without them no log is ever in
-     * doubt.
-     */
-    boolean reportsReplicas();
-
     /** Why the replica may lack records, or null. A log in doubt is not opened. */
     @Nullable Doubt doubt(PartitionId id);
 

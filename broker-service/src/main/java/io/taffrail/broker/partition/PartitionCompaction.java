@@ -111,7 +111,6 @@ public final class PartitionCompaction {
                             .begin(
                                     dirty,
                                     areAllInSync(partition.assigned()),
-                                    store.reportsReplicas(),
                                     limits,
                                     clock.nowMs());
         });

@@ -36,7 +36,7 @@ public final class PartitionExpiry {
     /** Retention moves the log start of that view to the offset. */
     void onExpiring(PartitionView before, long newStartOffset) {
         long start = before.startOffset();
-        if (newStartOffset <= start || !ledger.isEnabled()) {
+        if (newStartOffset <= start) {
             return;
         }
         long end;
@@ -76,8 +76,7 @@ public final class PartitionExpiry {
         if (LateWrites.isLate(timestampMs, limitMs, nowMs)
                 && config.appliesRetention(nowMs)
                 && !config.isLogAppendTime()
-                && !appended.isDuplicate()
-                && ledger.isEnabled()) {
+                && !appended.isDuplicate()) {
             var range =
                     Loss.Range.whole(
                             id.partition(), appended.firstOffset(), appended.lastOffset() + 1);

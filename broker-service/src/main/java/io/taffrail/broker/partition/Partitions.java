@@ -13,7 +13,6 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TierImage;
@@ -53,7 +52,7 @@ public final class Partitions {
 
     private final Map<ByName, Partition> byName = new ConcurrentHashMap<>();
     private final Map<ById, Partition> byId = new ConcurrentHashMap<>();
-    private final Set<PartitionId> failed = ConcurrentHashMap.newKeySet();
+
     private volatile MetadataImage image = MetadataImage.EMPTY;
     private boolean hasCaughtUp;
 
@@ -199,12 +198,11 @@ public final class Partitions {
                                 .collect(Collectors.toSet()));
         // Remove old logs first, so that a new topic with the same name can use the directory.
         if (before == MetadataImage.EMPTY) {
-            ports.store().storedPartitions().forEach(id -> sweep(next, id, effective));
+            ports.store().storedPartitions().forEach(id -> sweep(next, id));
         }
         for (TopicImage topic : existing(differing, before)) {
             if (next.topic(topic.id()) == null) {
-                topic.partitions()
-                        .forEach(partition -> removeIfGone(next, topic, partition, false));
+                topic.partitions().forEach(partition -> removeIfGone(next, topic, partition));
                 ports.schemas().forget(topic.name());
             }
         }
@@ -253,19 +251,13 @@ public final class Partitions {
         return names.stream().map(image::topic).filter(Objects::nonNull).toList();
     }
 
-    /**
-     * Why the sender must not write to the partition, or null. Nodes identify themselves from level
-     * 6.
-     */
+    /** Why the sender must not write to the partition, or null. */
     public @Nullable Rejection writeRejection(Partition partition, BooleanSupplier isNode) {
         Rejection reserved = StateTopics.writeRejection(partition.id().topic());
         if (reserved == null) {
             return PassiveMode.rejection(image, partition.id().topic());
         }
-        return isNode.getAsBoolean()
-                        || image.featureLevel(RulesLevels.FEATURE) < RulesLevels.ACCOUNTS
-                ? null
-                : reserved;
+        return isNode.getAsBoolean() ? null : reserved;
     }
 
     private boolean isUnsyncedHere(TopicImage topic, EffectiveConfigs effective) {
@@ -274,14 +266,12 @@ public final class Partitions {
     }
 
     /** Keeps, deletes or sets aside a log left by an earlier run. */
-    private void sweep(MetadataImage next, PartitionId id, EffectiveConfigs effective) {
+    private void sweep(MetadataImage next, PartitionId id) {
         LogStore store = ports.store();
         Loop loop = loopOf(id.topic(), id.partition());
-        boolean isCompacted =
-                next.topic(id.topic()) != null
-                        && LogConfigs.of(effective, id.topic()).isCompacted();
+
         LogDisposition disposition =
-                LogDisposition.of(next, id, localId, store.isMetadataVerified(), isCompacted);
+                LogDisposition.of(next, id, localId, store.isMetadataVerified());
         if (disposition instanceof LogDisposition.Delete(String why)) {
             LOG.info("deleting the log of {}: {}", id, why);
         }
@@ -308,15 +298,7 @@ public final class Partitions {
 
     private void follow(MetadataImage next, TopicImage topic, LogConfig config, int minInSync) {
         for (PartitionImage partition : topic.partitions()) {
-            PartitionImage before = image.partition(topic.id(), partition.partition());
-            // One image can hold both the removal of a replica, which raises the epoch, and its
-            // return.
-            boolean mayBeOutdated =
-                    before != null
-                            && before.leaderEpoch() != partition.leaderEpoch()
-                            && partition.partitionEpoch() > before.partitionEpoch() + 1
-                            && (config.isCompacted() || !before.addingReplicas().contains(localId));
-            removeIfGone(next, topic, partition, mayBeOutdated);
+            removeIfGone(next, topic, partition);
             if (!partition.hasReplica(localId)) {
                 continue;
             }
@@ -376,14 +358,12 @@ public final class Partitions {
         return loops.get(Math.floorMod(spread, loops.size()));
     }
 
-    private void removeIfGone(
-            MetadataImage next, TopicImage topic, PartitionImage partition, boolean mayBeOutdated) {
+    private void removeIfGone(MetadataImage next, TopicImage topic, PartitionImage partition) {
         Partition gone = find(topic.id(), partition.partition());
         if (gone == null) {
             return;
         }
-        LogDisposition disposition =
-                LogDisposition.of(next, gone.id(), localId, true, mayBeOutdated);
+        LogDisposition disposition = LogDisposition.of(next, gone.id(), localId, true);
         if (disposition instanceof LogDisposition.Keep) {
             return;
         }
@@ -404,32 +384,13 @@ public final class Partitions {
     /** Takes the partitions of a failed directory offline. Thread-safe. */
     public void goOffline(Collection<PartitionId> ids, String why) {
         var reason = new Rejection(ErrorCode.KAFKA_STORAGE_ERROR, why);
-        failed.addAll(ids);
+
         for (PartitionId id : ids) {
             Partition partition = find(id.topicId(), id.partition());
             if (partition != null) {
                 partition.loop().execute(() -> partition.goOffline(reason));
             }
         }
-    }
-
-    /**
-     * Whether this broker leads a partition on a failed disk that another replica could lead. Such
-     * a broker must be fenced so that leadership moves. Thread-safe.
-     */
-    public boolean leadsOfflinePartition() {
-        if (ports.store().reportsReplicas()) {
-            // Each of these partitions reports its own failure, and the other disks remain in
-            // service.
-            return false;
-        }
-        for (PartitionId id : failed) {
-            PartitionImage now = imageOf(id);
-            if (now != null && now.leader() == localId && now.isr().size() > 1) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /**

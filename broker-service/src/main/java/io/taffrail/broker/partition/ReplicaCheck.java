@@ -61,7 +61,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
                 && partition.assigned().leaderEpoch() != disputedEpoch) {
             disputedEpoch = NONE;
         }
-        if (isClosed || isSending || isRecovering || !ports.store().reportsReplicas()) {
+        if (isClosed || isSending || isRecovering) {
             return;
         }
         PartitionImage now = partition.assigned();
@@ -263,14 +263,9 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         disputedOffset = fromOffset;
         if (disputedEpoch != now.leaderEpoch()) {
             disputedEpoch = now.leaderEpoch();
-            LOG.error(
-                    "{}: {}",
-                    why,
-                    ports.store().reportsReplicas()
-                            ? "this replica keeps them and requests an election"
-                            : "stop that broker, so that this replica is elected");
+            LOG.error("{}: this replica keeps them and requests an election", why);
         }
-        if (!isSending && ports.store().reportsReplicas()) {
+        if (!isSending) {
             send(now, inspect());
         }
         return false;
@@ -289,7 +284,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
     @Override
     public boolean giveUpEligibility() {
         PartitionImage now = partition.assigned();
-        boolean mustLeave = now.isEligible(ports.localId()) && ports.store().reportsReplicas();
+        boolean mustLeave = now.isEligible(ports.localId());
         if (mustLeave && !isSending) {
             send(now, LogReport.of(Condition.UNAVAILABLE));
         }

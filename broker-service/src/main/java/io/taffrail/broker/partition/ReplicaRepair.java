@@ -169,12 +169,12 @@ final class ReplicaRepair {
 
     /**
      * Completes a deletion that only another replica has applied, as when its leader stopped during
-     * DeleteRecords. Below level 6, a later start may instead mean that segments are missing there.
+     * DeleteRecords.
      */
     private void adoptDeletion() {
         PartitionLog log = logOfThisEpoch();
         PartitionView view = partition.view();
-        if (log == null || view == null || !ports.store().reportsReplicas()) {
+        if (log == null || view == null) {
             return;
         }
         long start = Math.min(deletedBefore, view.highWatermark());

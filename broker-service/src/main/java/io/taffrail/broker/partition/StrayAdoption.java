@@ -3,7 +3,6 @@ package io.taffrail.broker.partition;
 import io.taffrail.broker.storage.directory.StrayLog;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.metadata.LogReport;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,11 +45,7 @@ public final class StrayAdoption {
         PartitionId id = partition.id();
         List<Integer> replicas = partition.assigned().replicas();
         PartitionLog open = partition.log();
-        if (!partition.ports().store().reportsReplicas()) {
-            throw new IOException(
-                    "Adopting a log requires %s %d. Raise the level first."
-                            .formatted(RulesLevels.FEATURE, RulesLevels.REPLICA_REPORTS));
-        }
+
         if (replicas.size() > 1) {
             throw new IOException(
                     "%s has the replicas %s. Adopt the log into a partition whose only replica is on broker %d, then add replicas."

@@ -20,7 +20,6 @@ import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.wire.BatchLimit;
@@ -561,12 +560,11 @@ final class Queue {
      */
     QueueResult importState(byte[] snapshot, long version) {
         MetadataImage image = queues.image();
-        if (image.featureLevel(RulesLevels.FEATURE) < RulesLevels.STANDBYS
-                || !MirrorConfigs.isMirrored(image, partition.id().topic())) {
+        if (!MirrorConfigs.isMirrored(image, partition.id().topic())) {
             return QueueResult.failed(
                     ErrorCode.OFFSET_NOT_AVAILABLE,
-                    "%s is not mirrored at %s level %d, so its queues cannot be replaced"
-                            .formatted(partition.id(), RulesLevels.FEATURE, RulesLevels.STANDBYS));
+                    "%s is not mirrored, so its queues cannot be replaced"
+                            .formatted(partition.id()));
         }
         if (version < importedVersion) {
             return QueueResult.failed(

@@ -265,8 +265,7 @@ public final class Queues {
     }
 
     private CompletableFuture<List<QueueResult>> executeItems(QueueCommand command) {
-        Rejection unsupported = QueueStateTopic.unsupported(image());
-        Rejection rejection = unsupported != null ? unsupported : command.rejection();
+        Rejection rejection = command.rejection();
         List<CompletableFuture<QueueResult>> results =
                 IntStream.range(0, command.items().size())
                         .mapToObj(index ->

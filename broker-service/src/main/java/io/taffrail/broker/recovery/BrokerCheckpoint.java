@@ -57,9 +57,7 @@ record BrokerCheckpoint(
             Seen other = of(image, nodeId);
 
             // An operator may have unregistered the node.
-            return (image.hasReplicaReports()
-                            ? image.recovery().times().lacks(timeMs)
-                            : index > other.index)
+            return image.recovery().times().lacks(timeMs)
                     || nextProducerId > other.nextProducerId
                     || (other.nodeEpoch >= 0 && nodeEpoch > other.nodeEpoch);
         }
@@ -155,12 +153,5 @@ record BrokerCheckpoint(
 
     static boolean isBlank(Disk disk, Path directory) throws IOException {
         return disk.exists(directory.resolve(FILE)) && disk.size(directory.resolve(FILE)) == 0;
-    }
-
-    static void delete(Disk disk, Path directory) throws IOException {
-        if (disk.exists(directory.resolve(FILE))) {
-            disk.delete(directory.resolve(FILE));
-            disk.syncDirectory(directory);
-        }
     }
 }

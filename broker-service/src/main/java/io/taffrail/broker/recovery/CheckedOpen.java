@@ -32,7 +32,7 @@ public final class CheckedOpen {
             BatchValidator validator,
             DoubtLedger doubts)
             throws IOException {
-        if (!doubts.isEnabled() || !directory.holds(name)) {
+        if (!directory.holds(name)) {
             return directory.openLog(name, topicId, config, validator);
         }
         var key = new Key(topicId, name.partition());

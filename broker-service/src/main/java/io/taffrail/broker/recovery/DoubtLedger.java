@@ -28,8 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks the broker's replicas that are in doubt, and the state that the next start needs to detect
  * others. A doubt is durable before its evidence is overwritten. Its resolution is written with the
- * next checkpoint: a doubt that reappears after a crash only costs another report. Below level
- * {@link RulesLevels#REPLICA_REPORTS} there are no doubts and no file.
+ * next checkpoint: a doubt that reappears after a crash only costs another report.
  */
 public final class DoubtLedger {
 
@@ -99,17 +98,13 @@ public final class DoubtLedger {
         var ledger = new DoubtLedger(dirs, check, incarnation);
         var found = new StartDoubts(check, dirs);
         found.setAsideDuplicates();
-        if (ledger.isEnabled()) {
-            ledger.doubts.putAll(found.all());
-            ledger.write();
-            ledger.excludeFailedDirectories();
-        }
-        if (!ledger.isEnabled()) {
-            ledger.deleteFiles();
-        } else if (ledger.written == null) {
+        ledger.doubts.putAll(found.all());
+        ledger.write();
+        ledger.excludeFailedDirectories();
+        if (ledger.written == null) {
             ledger.inEach(each -> BrokerCheckpoint.blank(each.volume(), each.path()));
         }
-        if (!ledger.isEnabled() || ledger.isDurable()) {
+        if (ledger.isDurable()) {
             ledger.inEach(each -> each.damagedJournals().markReported());
         }
         // A copy that an operator restores must respect the start offset of the missing log.
@@ -140,10 +135,6 @@ public final class DoubtLedger {
         write();
     }
 
-    public boolean isEnabled() {
-        return image.hasReplicaReports();
-    }
-
     /** Whether the metadata is known to include everything that this broker saw in its last run. */
     public boolean isMetadataVerified() {
         return isMetadataVerified;
@@ -151,17 +142,13 @@ public final class DoubtLedger {
 
     /** Whether an unclean election may have discarded records of that leader epoch. */
     public boolean mayBeDiscarded(Key replica, int leaderEpoch) {
-        MetadataImage now = image;
-        return !now.comparesReplicas()
-                || now.recovery().uncleanEpoch(replica.topicId(), replica.partition())
-                        > leaderEpoch;
+        return image.recovery().uncleanEpoch(replica.topicId(), replica.partition()) > leaderEpoch;
     }
 
     /** The directory ids to register with. */
     public List<UUID> directoryIds() {
         return Stream.concat(
-                        dirs.directories().stream().map(LogDirectory::directoryId),
-                        isEnabled() ? absent.stream() : Stream.empty())
+                        dirs.directories().stream().map(LogDirectory::directoryId), absent.stream())
                 .distinct()
                 .toList();
     }
@@ -191,7 +178,7 @@ public final class DoubtLedger {
      * @param unsyncedTopics the topics that acknowledge without a sync as of this image
      */
     public void follow(MetadataImage next, Set<UUID> unsyncedTopics) {
-        if (next.hasReplicaReports() == isEnabled() && unsynced.containsAll(unsyncedTopics)) {
+        if (unsynced.containsAll(unsyncedTopics)) {
             // Without the lock: the caller also sends the heartbeats, and must not wait for a
             // checkpoint.
             image = next;
@@ -201,13 +188,8 @@ public final class DoubtLedger {
     }
 
     private synchronized void followAndWrite(MetadataImage next, Set<UUID> unsyncedTopics) {
-        boolean wasEnabled = isEnabled();
         image = next;
-        boolean hasChanged = unsynced.addAll(unsyncedTopics);
-        if (wasEnabled && !isEnabled()) {
-            doubts.clear();
-            deleteFiles();
-        } else if (hasChanged || !wasEnabled) {
+        if (unsynced.addAll(unsyncedTopics)) {
             write();
         }
     }
@@ -221,7 +203,7 @@ public final class DoubtLedger {
     public synchronized boolean prepareShutdown() {
         stopping.add(incarnations.getLast());
         write();
-        return !isEnabled() || isDurable();
+        return isDurable();
     }
 
     /** Writes the offset checkpoints, then the matching broker checkpoint. */
@@ -243,9 +225,7 @@ public final class DoubtLedger {
     }
 
     private synchronized void write() {
-        if (!isEnabled()) {
-            return;
-        }
+
         var now =
                 new BrokerCheckpoint(
                         incarnations,
@@ -258,12 +238,6 @@ public final class DoubtLedger {
         if (!now.equals(written)) {
             written = inEach(each -> now.write(each.volume(), each.path())) ? now : null;
         }
-    }
-
-    /** A file that this run cannot update would make the directory look like an older copy. */
-    private void deleteFiles() {
-        written = null;
-        inEach(each -> BrokerCheckpoint.delete(each.volume(), each.path()));
     }
 
     private interface Change {

@@ -35,7 +35,7 @@ public final class StartCheck {
     final int nodeId;
     final MetadataImage image;
 
-    /** By log directory; a directory that is new or from a lower feature level has none. */
+    /** By log directory; a directory that is new, or was stored at level 5 or lower, has none. */
     final Map<Path, BrokerCheckpoint> checkpoints = new LinkedHashMap<>();
 
     /**

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExpiryLedgerTest {
     private static final UUID TOPIC = new UUID(1, 2);
 
-    private final ExpiryLedger ledger = new ExpiryLedger(new UUID(0, 1), () -> true);
+    private final ExpiryLedger ledger = new ExpiryLedger(new UUID(0, 1));
     private final Disk disk = Disk.real();
 
     @TempDir Path directory;
@@ -32,7 +32,7 @@ class ExpiryLedgerTest {
     }
 
     private ExpiryLedger restarted() {
-        var next = new ExpiryLedger(new UUID(0, 2), () -> true);
+        var next = new ExpiryLedger(new UUID(0, 2));
         new LedgerFile(next, disk, () -> List.of(directory)).load();
         return next;
     }

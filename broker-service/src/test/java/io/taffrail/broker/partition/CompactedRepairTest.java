@@ -99,7 +99,6 @@ class CompactedRepairTest {
                         ID,
                         log,
                         log.view().endOffset(),
-                        false,
                         this::respond,
                         loop,
                         root.resolve("unused"));

@@ -7,6 +7,8 @@ import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.LogReport.Condition;
+import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
+import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -268,7 +270,11 @@ class IncompleteReplicaTest {
     void afterAnUncleanElectionAFollowerSetsCommittedRecordsAside() throws IOException {
         sixtyRecords(1, 2);
         byte[] all = Files.readAllBytes(segment());
-        broker.change("ledger", now -> now.withLeader(2, List.of(2), List.of()));
+        broker.apply(
+                new PartitionChanged(
+                        broker.image.topic("ledger").id(),
+                        broker.image.partition("ledger", 0).withLeader(2, List.of(2), List.of()),
+                        ChangeReason.UNCLEAN_LEADER_ELECTED));
 
         broker.partition("ledger").replicate(1, new LeaderResponse.Diverges(new EpochEnd(0, 20)));
 

@@ -17,7 +17,6 @@ final class OpenPartitions {
             PartitionId id,
             PartitionLog log,
             long highWatermark,
-            boolean reportsReplicas,
             PeerRecords peers,
             Loop loop,
             Path unused)
@@ -33,11 +32,6 @@ final class OpenPartitions {
                     @Override
                     public long checkpointedHighWatermark(PartitionId any) {
                         return highWatermark;
-                    }
-
-                    @Override
-                    public boolean reportsReplicas() {
-                        return reportsReplicas;
                     }
                 };
         var image = PartitionImage.created(0, List.of(1, 2, 3), List.of(1, 2, 3));

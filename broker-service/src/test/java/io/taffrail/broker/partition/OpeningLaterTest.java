@@ -10,6 +10,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
@@ -147,6 +148,11 @@ class OpeningLaterTest {
 
         FailingStore() throws IOException {
             super(root, 2);
+        }
+
+        @Override
+        public LogReport inspect(PartitionId id, LogConfig config, Loop of) {
+            return LogReport.of(LogReport.Condition.UNAVAILABLE);
         }
 
         @Override

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.metadata.MetadataEntry;
-import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
-import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -37,27 +35,6 @@ class PartitionsTest {
         assertThat(partitions.find("orders", 0)).as("before its own registration").isNull();
         partitions.follow(ofAnEarlierRun.evolve(nothing(8)).evolve(nothing(9)));
         assertThat(partitions.find("orders", 0)).as("its own registration").isNotNull();
-    }
-
-    @Test
-    void aLeaderWhoseDiskFailedMustBeFencedWhileAnotherReplicaCouldLead() {
-        nodeEpoch = 0;
-        MetadataImage leadership = led(MetadataImage.EMPTY, 1);
-        partitions.follow(leadership);
-        assertThat(partitions.leadsOfflinePartition()).isFalse();
-        partitions.goOffline(List.of(new PartitionId("orders", TOPIC_ID, 0)), "the disk failed");
-        assertThat(partitions.leadsOfflinePartition()).isTrue();
-        PartitionImage now = leadership.topics().iterator().next().partition(0);
-        partitions.follow(changed(leadership, now.withLeader(2, List.of(2), List.of())));
-        assertThat(partitions.leadsOfflinePartition()).as("another one leads").isFalse();
-        partitions.follow(changed(leadership, now.withIsr(List.of(1), List.of())));
-        assertThat(partitions.leadsOfflinePartition()).as("nobody else can").isFalse();
-    }
-
-    private static MetadataImage changed(MetadataImage image, PartitionImage partition) {
-        var event = new PartitionChanged(TOPIC_ID, partition, ChangeReason.LEADER_ELECTED);
-        return image.evolve(
-                new MetadataEntry(image.appliedIndex() + 1, 0, "User:test", List.of(event)));
     }
 
     /** An image in which broker 1 leads a partition. */

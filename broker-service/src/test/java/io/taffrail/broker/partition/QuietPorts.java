@@ -153,7 +153,7 @@ final class QuietPorts {
                 news,
                 () -> 10_000,
                 new Traffic(),
-                new ExpiryLedger(new UUID(0, 1), () -> true),
+                new ExpiryLedger(new UUID(0, 1)),
                 DiskObserver.NONE,
                 schemas,
                 withoutStore(localId, clock, news));

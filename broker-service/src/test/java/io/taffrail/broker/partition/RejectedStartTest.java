@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.kernel.metadata.ImageCodec;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.NodeUnfenced;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -132,11 +131,11 @@ class RejectedStartTest {
     }
 
     @Test
-    void aCopyOfARunningBrokerAndOneFromALowerLevelAreOlderCopies() throws IOException {
-        broker.apply(new FeatureLevelChanged(RulesLevels.FEATURE, (short) 5));
+    void aCopyOfARunningBrokerAndOneWithoutACheckpointAreOlderCopies() throws IOException {
+        broker.apply(new NodeUnfenced(1, broker.image.node(1).epoch()));
         broker.create("stock", 1);
         RestartedBroker.copy(data, root.resolve("level-5"));
-        broker.apply(new FeatureLevelChanged(RulesLevels.FEATURE, (short) 6));
+        Files.delete(root.resolve("level-5").resolve("broker-checkpoint"));
         RestartedBroker.copy(data, root.resolve("running"));
         broker.append("stock", 3);
         broker.stop();
@@ -159,21 +158,5 @@ class RejectedStartTest {
         RestartedBroker.remove(data);
 
         assertThatThrownBy(() -> broker.start(first)).hasMessageContaining("Mount the disk");
-    }
-
-    @Test
-    void belowLevelSixTheDirectoryHasNoNewFile() throws IOException {
-        assertThat(data.resolve("broker-checkpoint")).exists();
-        broker.apply(new FeatureLevelChanged(RulesLevels.FEATURE, (short) 5));
-        broker.create("stock", 1);
-        broker.append("stock", 3);
-        broker.stop();
-        assertThat(data.resolve("broker-checkpoint")).doesNotExist();
-
-        broker.start();
-        broker.apply(new FeatureLevelChanged(RulesLevels.FEATURE, (short) 6));
-        broker.stop();
-        broker.start();
-        assertThat(broker.end("stock")).isEqualTo(30);
     }
 }

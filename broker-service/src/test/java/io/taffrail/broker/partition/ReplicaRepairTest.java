@@ -110,13 +110,7 @@ class ReplicaRepairTest {
         mine = open(1);
         log = mine.log;
         return OpenPartitions.of(
-                ID,
-                log,
-                highWatermark,
-                true,
-                this::response,
-                loop,
-                root.resolve("unused-" + ++starts));
+                ID, log, highWatermark, this::response, loop, root.resolve("unused-" + ++starts));
     }
 
     private CompletableFuture<ByteBuffer> response(

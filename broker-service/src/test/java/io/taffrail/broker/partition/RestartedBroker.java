@@ -63,7 +63,7 @@ final class RestartedBroker {
     RestartedBroker(Path... directories) {
         paths.addAll(List.of(directories));
         apply(new ClusterCreated("c"));
-        apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.REPLICA_REPORTS));
+        apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SUPPORTED.max()));
     }
 
     void start(String... acceptedLosses) throws IOException {

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.directory.StrayLog;
 import io.taffrail.kernel.metadata.ImageCodec;
-import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -58,28 +56,6 @@ class StrayLogTest {
         broker.start();
 
         assertThat(data.toFile().list()).noneMatch(name -> name.startsWith("visits"));
-    }
-
-    @Test
-    void belowLevelSixACompactedReplicaThatWasMovedAwayAndBackStartsEmpty() throws IOException {
-        broker.apply(new MetadataEvent.FeatureLevelChanged(RulesLevels.FEATURE, (short) 5));
-        broker.create("visits", 1, 2);
-        broker.append("visits", 2);
-        broker.stop();
-        broker.set("visits", "cleanup.policy", "compact");
-        broker.change(
-                "visits",
-                now ->
-                        now.withReplicas(
-                                List.of(2), List.of(), List.of(), 2, List.of(2), List.of()));
-        broker.change(
-                "visits",
-                now ->
-                        now.withReplicas(
-                                List.of(2, 1), List.of(1), List.of(), 2, List.of(2), List.of()));
-        broker.start();
-
-        assertThat(broker.end("visits")).isZero();
     }
 
     @Test

@@ -73,11 +73,6 @@ abstract class UnusedStore implements LogStore {
     }
 
     @Override
-    public boolean reportsReplicas() {
-        return false;
-    }
-
-    @Override
     public @Nullable Doubt doubt(PartitionId id) {
         return null;
     }

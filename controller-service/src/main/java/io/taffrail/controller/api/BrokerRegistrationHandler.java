@@ -8,14 +8,12 @@ import io.taffrail.controller.decide.FeatureRules;
 import io.taffrail.controller.decide.RebalanceRules;
 import io.taffrail.controller.liveness.NodeWatch;
 import io.taffrail.kernel.metadata.Endpoint;
-import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.wire.DeclaredSettings;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
@@ -69,7 +67,7 @@ final class BrokerRegistrationHandler implements ApiHandler {
                         request.rack(),
                         request.logDirs().stream().map(KafkaUuids::kernel).toList(),
                         levels(request),
-                        declared(request, proposer.image()));
+                        DeclaredSettings.read(request));
         Optional<CommandReply> immediate =
                 proposer.isLeader()
                         ? BrokerRules.repeated(proposer.image(), command)
@@ -93,13 +91,9 @@ final class BrokerRegistrationHandler implements ApiHandler {
                 .thenAccept(reply -> exchange.respond(response(reply)));
     }
 
-    /**
-     * Omitted until the cluster's level allows it, because an older controller could not read it.
-     */
-    private @Nullable RulesLevels levels(BrokerRegistrationRequestData request) {
-        short level = proposer.image().featureLevel(FeatureRules.RULES);
+    private static @Nullable RulesLevels levels(BrokerRegistrationRequestData request) {
         var declared = request.features().find(FeatureRules.RULES);
-        return level < FeatureRules.LEVEL_OF_DECLARED_LEVELS || declared == null
+        return declared == null
                 ? null
                 : new RulesLevels(declared.minSupportedVersion(), declared.maxSupportedVersion());
     }
@@ -111,10 +105,5 @@ final class BrokerRegistrationHandler implements ApiHandler {
             response.setBrokerEpoch(admitted.epoch());
         }
         return response;
-    }
-
-    private static Map<String, String> declared(
-            BrokerRegistrationRequestData request, MetadataImage image) {
-        return DeclaredSettings.recorded(DeclaredSettings.read(request), image);
     }
 }

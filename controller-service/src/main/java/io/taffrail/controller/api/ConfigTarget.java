@@ -12,7 +12,6 @@ import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.server.Exchange;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -112,9 +111,7 @@ record ConfigTarget(byte type, String name) {
             Proposer proposer, Exchange exchange, List<ConfigEdit> edits) {
         var all = new ArrayList<>(edits);
         all.removeIf(edit -> edit.key().equals(DeadLetterPermissions.CREATOR));
-        if (proposer.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.DEAD_LETTER_CREATORS
-                && DeadLetterPermissions.areAffectedBy(
-                        all.stream().map(ConfigEdit::key).toList())) {
+        if (DeadLetterPermissions.areAffectedBy(all.stream().map(ConfigEdit::key).toList())) {
             var creator = new Creator(exchange.access().caller(), proposer.nowMs());
             all.add(
                     new ConfigEdit(

@@ -1,6 +1,7 @@
 package io.taffrail.controller.app;
 
 import io.taffrail.controller.quorum.MetadataLog;
+import io.taffrail.kernel.metadata.RulesLevels;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
@@ -19,8 +20,15 @@ public final class ControllerHealth implements HealthIndicator {
 
     @Override
     public Health health() {
-        Health.Builder health =
-                log.leaderId() >= 0 ? Health.up() : Health.down().withDetail("reason", NO_LEADER);
+        Health.Builder health;
+        if (log.leaderId() < 0) {
+            health = Health.down().withDetail("reason", NO_LEADER);
+        } else if (log.image().rulesLevel() < RulesLevels.SUPPORTED.min()) {
+            // A rolling upgrade that started too early must not proceed to the next node.
+            health = Health.down().withDetail("reason", RulesLevels.describeTooLow(log.image()));
+        } else {
+            health = Health.up();
+        }
         return health.withDetail("leader", log.leaderId())
                 .withDetail("isLeader", log.isLeader())
                 .withDetail("appliedIndex", log.image().appliedIndex())

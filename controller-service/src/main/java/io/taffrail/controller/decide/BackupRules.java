@@ -7,7 +7,6 @@ import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
-import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -100,38 +99,6 @@ final class BackupRules {
                                             edit.value() != null && names.contains(edit.key()));
             default -> false;
         };
-    }
-
-    /** Removing these settings could delete restored records, or would promote a topic. */
-    static Optional<Rejected> downgradeRejection(MetadataImage image, UpdateFeature update) {
-        for (ConfigChanged removal : downgradeEvents(image, update.level())) {
-            switch (removal.key()) {
-                case BackupConfigs.IN_PROGRESS, BackupConfigs.RETENTION_PAUSED_UNTIL_MS -> {
-                    return unsupported(removal, RulesLevels.BACKUPS, "delete that setting");
-                }
-                case MirrorConfigs.IN_PROGRESS -> {
-                    return unsupported(
-                            removal,
-                            RulesLevels.MIRRORS,
-                            "run `taffrail mirror promote`, or delete the topic");
-                }
-                default -> {}
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<Rejected> unsupported(
-            ConfigChanged setting, short level, String remedy) {
-        return Optional.of(
-                Rejected.because(
-                        ErrorCode.INVALID_UPDATE_VERSION,
-                        "%s of %s is not supported below %s %d: %s first",
-                        setting.key(),
-                        setting.resource(),
-                        RulesLevels.FEATURE,
-                        level,
-                        remedy));
     }
 
     /** One removal for each setting of a backup or a mirror that the level does not support. */

@@ -38,20 +38,22 @@ import org.jspecify.annotations.Nullable;
  * <p>A level that this version does not support is rejected before it is logged. Rejecting it when
  * it is applied would diverge from a version that supports it, so a controller that finds it in the
  * log stops.
+ *
+ * <p>The log stores commands, which every start decides again. The conditions on levels in this
+ * package therefore read stored data, and must not change. So does the downgrade, which earlier
+ * releases logged.
  */
 public final class FeatureRules {
 
     /** The feature that versions the rules themselves. */
     public static final String RULES = RulesLevels.FEATURE;
 
-    public static final short RULES_LEVEL_MIN = RulesLevels.SUPPORTED.min();
-
     public static final short RULES_LEVEL_MAX = RulesLevels.SUPPORTED.max();
 
     static final short LEVEL_OF_DRAIN = 2;
 
     /** From this level on, a node's registration includes the levels that it supports. */
-    public static final short LEVEL_OF_DECLARED_LEVELS = 2;
+    static final short LEVEL_OF_DECLARED_LEVELS = 2;
 
     private static final RulesLevels FIRST = new RulesLevels((short) 1, (short) 1);
 
@@ -59,21 +61,14 @@ public final class FeatureRules {
 
     /**
      * Why the command must not be logged, or empty if it may: the cluster's level is too low, it
-     * requests a level that this version does not support, or it would damage an internal topic.
+     * requests a lower or an unknown level, or it would damage an internal topic.
      */
     public static Optional<Rejected> rejection(MetadataImage image, ControllerCommand command) {
         return command instanceof UpdateFeature update
-                ? unsupported(update)
-                        .or(() -> QueueRules.downgradeRejection(image, update))
-                        .or(() -> NotificationRules.downgradeRejection(image, update))
-                        .or(() -> BackupRules.downgradeRejection(image, update))
-                        .or(() -> MirrorRules.downgradeRejection(image, update.level()))
-                        .or(() -> ScheduleRules.downgradeRejection(image, update.level()))
-                        .or(() -> NewerSettingsRules.downgradeRejection(image, update))
+                ? unsupported(update).or(() -> downgrade(image, update))
                 : checkLevel(image, command)
                         .or(() -> LevelGatedSettings.checkPerBroker(command))
-                        .or(() -> QueueRules.rejection(image, command))
-                        .or(() -> NotificationRules.rejection(image, command))
+                        .or(() -> NotificationRules.rejection(command))
                         .or(() -> UserRules.rejection(image, command))
                         .or(() -> ScheduleRules.rejection(image, command))
                         .or(() -> StateTopicRules.rejection(image, command));
@@ -89,12 +84,10 @@ public final class FeatureRules {
                         Rejected.because(
                                 ErrorCode.UNSUPPORTED_VERSION,
                                 "this operation requires %s level %d, but the cluster is at level %d: upgrade all nodes,"
-                                        + " then run kafka-features upgrade --feature %s=%d",
+                                        + " then run `taffrail cluster finalize-upgrade`",
                                 RULES,
                                 needed,
-                                present,
-                                RULES,
-                                needed));
+                                present));
     }
 
     /**
@@ -120,7 +113,7 @@ public final class FeatureRules {
 
     static Decision<MetadataEvent, CommandReply> update(
             MetadataImage image, UpdateFeature command) {
-        if (unsupported(command).isPresent()) {
+        if (unsupported(command).isPresent() || command.level() < 1) {
             throw new UnreadableMetadata(
                     ("the cluster is moving to %s %d, which this version does not support: start the version that"
                                     + " requested it")
@@ -209,12 +202,21 @@ public final class FeatureRules {
                             "unknown feature %s: the supported features are %s",
                             command.feature(), RULES));
         }
-        return command.level() >= RULES_LEVEL_MIN && command.level() <= RULES_LEVEL_MAX
+        return command.level() <= RULES_LEVEL_MAX
                 ? Optional.empty()
                 : Optional.of(
                         rejected(
-                                "%s %d is outside the range %d to %d that this version supports",
-                                RULES, command.level(), RULES_LEVEL_MIN, RULES_LEVEL_MAX));
+                                "%s %d is above level %d, the highest that this version supports",
+                                RULES, command.level(), RULES_LEVEL_MAX));
+    }
+
+    private static Optional<Rejected> downgrade(MetadataImage image, UpdateFeature command) {
+        return command.level() >= Math.max(1, image.rulesLevel())
+                ? Optional.empty()
+                : Optional.of(
+                        rejected(
+                                "%s cannot be lowered from level %d to %d: to return to an earlier release, restore a backup that it wrote",
+                                RULES, image.rulesLevel(), command.level()));
     }
 
     private static short levelNeeded(ControllerCommand command) {

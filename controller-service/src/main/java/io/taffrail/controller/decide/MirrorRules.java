@@ -1,6 +1,5 @@
 package io.taffrail.controller.decide;
 
-import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -54,21 +53,6 @@ final class MirrorRules {
                 : rejected(
                         "%s of topic %s cannot be changed or deleted: leave it out, or promote the topic with `taffrail mirror promote --topics %s` of the cluster's release",
                         MirrorConfigs.IN_PROGRESS, topic.name(), topic.name());
-    }
-
-    /** Gateways of lower levels would start the webhooks that wait for a promotion. */
-    static Optional<Rejected> downgradeRejection(MetadataImage image, short level) {
-        return image.access().webhooks().keySet().stream()
-                .filter(id ->
-                        level < RulesLevels.STANDBYS && MirrorConfigs.awaitsPromotion(image, id))
-                .findFirst()
-                .map(id ->
-                        Rejected.because(
-                                ErrorCode.INVALID_UPDATE_VERSION,
-                                "the mirrored %s would start below %s %d: stop the mirror and delete the webhook first",
-                                id,
-                                RulesLevels.FEATURE,
-                                RulesLevels.STANDBYS));
     }
 
     /** Lower levels reject every change to a group that has the mark of a mirror. */

@@ -1,11 +1,9 @@
 package io.taffrail.controller.decide;
 
-import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
-import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.DeletionProtection;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.PassiveMode;
@@ -14,17 +12,14 @@ import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.StreamsConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
-import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Keeps settings out of a cluster below the level that introduced them, where an older controller
- * would reject a command that a newer one accepts.
+ * would reject a command that a newer one accepts. A replay must reject the same commands.
  */
 final class NewerSettingsRules {
 
@@ -68,24 +63,6 @@ final class NewerSettingsRules {
         return StreamsConfigs.contains(name)
                 ? RulesLevels.STREAMS_GROUPS
                 : LEVELS.getOrDefault(name, (short) 0);
-    }
-
-    static Optional<Rejected> downgradeRejection(MetadataImage image, UpdateFeature update) {
-        for (ConfigResource resource : image.configuredResources()) {
-            for (String name : image.configs(resource).keySet()) {
-                if (isValidated(resource) && update.level() < levelOf(name)) {
-                    return Optional.of(
-                            Rejected.because(
-                                    ErrorCode.INVALID_UPDATE_VERSION,
-                                    "%s of %s is not supported below %s %d: delete that setting first",
-                                    name,
-                                    resource,
-                                    RulesLevels.FEATURE,
-                                    levelOf(name)));
-                }
-            }
-        }
-        return Optional.empty();
     }
 
     /** Every version records the settings of the controllers' files, whatever their names. */

@@ -4,23 +4,16 @@ import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
-import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
-import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.AlertConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.Optional;
 
-/**
- * Keeps the alert settings and webhook URLs that older nodes cannot use out of a cluster below
- * {@link RulesLevels#NOTIFICATIONS}. Commands are rejected before they are logged.
- */
+/** The lag threshold of alerts applies to the whole cluster. Checked before a command is logged. */
 final class NotificationRules {
     private NotificationRules() {}
 
-    static Optional<Rejected> rejection(MetadataImage image, ControllerCommand command) {
+    static Optional<Rejected> rejection(ControllerCommand command) {
         if (!(command instanceof AlterConfigs alter)
                 || alter.resource().type() != ConfigResource.Type.BROKER
                 || alter.edits().stream()
@@ -36,36 +29,6 @@ final class NotificationRules {
                             "%s cannot be set for one broker: set it cluster-wide",
                             AlertConfigs.LAG_MS));
         }
-        short level = image.featureLevel(RulesLevels.FEATURE);
-        return level >= RulesLevels.NOTIFICATIONS
-                ? Optional.empty()
-                : Optional.of(
-                        Rejected.because(
-                                ErrorCode.UNSUPPORTED_VERSION,
-                                "%s requires %s level %d, but the cluster is at level %d: raise the level first",
-                                AlertConfigs.LAG_MS,
-                                RulesLevels.FEATURE,
-                                RulesLevels.NOTIFICATIONS,
-                                level));
-    }
-
-    static Optional<Rejected> downgradeRejection(MetadataImage image, UpdateFeature update) {
-        if (update.level() >= RulesLevels.NOTIFICATIONS) {
-            return Optional.empty();
-        }
-        Optional<String> unsupported =
-                image.configs(ConfigResource.ALL_BROKERS).containsKey(AlertConfigs.LAG_MS)
-                        ? Optional.of(AlertConfigs.LAG_MS)
-                        : image.access().webhooks().values().stream()
-                                .filter(Webhook::hasUnderscoreInHost)
-                                .findFirst()
-                                .map(webhook -> webhook + ", whose host has an underscore,");
-        return unsupported.map(what ->
-                Rejected.because(
-                        ErrorCode.INVALID_UPDATE_VERSION,
-                        "%s is not supported below %s %d: delete it first",
-                        what,
-                        RulesLevels.FEATURE,
-                        RulesLevels.NOTIFICATIONS));
+        return Optional.empty();
     }
 }

@@ -14,7 +14,6 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
@@ -101,19 +100,5 @@ final class ScheduleRules {
                         Stream.of(topic))
                 .<MetadataEvent>map(each -> new TopicDeleted(each.id(), each.name()))
                 .toList();
-    }
-
-    /** Earlier releases would never deliver the records. */
-    static Optional<Rejected> downgradeRejection(MetadataImage image, short level) {
-        return image.topics().stream()
-                .filter(topic -> level < RulesLevels.SCHEDULES && ScheduleTopics.is(topic))
-                .findFirst()
-                .map(schedule ->
-                        Rejected.because(
-                                ErrorCode.INVALID_UPDATE_VERSION,
-                                "delayed delivery is not supported below %s %d: delete topic %s first, with its pending records",
-                                RulesLevels.FEATURE,
-                                RulesLevels.SCHEDULES,
-                                schedule.name()));
     }
 }

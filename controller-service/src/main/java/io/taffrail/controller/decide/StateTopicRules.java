@@ -13,7 +13,6 @@ import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -23,9 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Protects the {@link StateTopics} at every level of the rules. Commands are rejected before they
- * are logged, and overrides are added by ordinary commands, so controllers of an earlier release
- * apply the log with the same result.
+ * Protects the {@link StateTopics}. Commands are rejected before they are logged, and overrides are
+ * added by ordinary commands, so a stored log is replayed with the same result.
  */
 public final class StateTopicRules {
 
@@ -102,7 +100,7 @@ public final class StateTopicRules {
         };
     }
 
-    /** The commands that add missing overrides for the two settings that elections depend on. */
+    /** The commands that add a missing minimum ISR, which elections depend on. */
     public static List<AlterConfigs> missingOverrides(MetadataImage image) {
         var commands = new ArrayList<AlterConfigs>();
         for (String name : StateTopics.names()) {
@@ -118,10 +116,7 @@ public final class StateTopicRules {
     private static List<ConfigEdit> missingOverrides(MetadataImage image, TopicImage topic) {
         Map<String, String> own = image.configs(ConfigResource.topic(topic.name()));
         var edits = new ArrayList<ConfigEdit>();
-        if (image.featureLevel(FeatureRules.RULES) < RulesLevels.CLEAN_STATE_ELECTIONS
-                && !"false".equals(own.get(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE))) {
-            edits.add(set(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE, "false"));
-        }
+
         if (!own.containsKey(TopicConfigs.MIN_INSYNC_REPLICAS)) {
             int replicas = topic.partitions().getFirst().targetReplicas().size();
             int inherited =

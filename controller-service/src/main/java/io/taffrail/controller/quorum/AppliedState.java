@@ -49,7 +49,7 @@ final class AppliedState {
 
     /** Fails if the metadata requires the decision rules of a newer release. */
     private static void requireKnownRules(MetadataImage image) {
-        short level = image.featureLevel(RulesLevels.FEATURE);
+        short level = image.rulesLevel();
         if (level > RulesLevels.SUPPORTED.max()) {
             throw new UnreadableMetadata(
                     ("the metadata was written by a newer version of Taffrail (%s is at %d, but this version"

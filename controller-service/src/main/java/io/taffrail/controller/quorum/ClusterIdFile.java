@@ -2,7 +2,6 @@ package io.taffrail.controller.quorum;
 
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,9 +17,6 @@ final class ClusterIdFile implements MetadataLog.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterIdFile.class);
 
-    /** The level of the rules from which controllers store and compare the id. */
-    private static final short LEVEL = 6;
-
     private final Path file;
     private volatile String id = "";
 
@@ -28,7 +24,7 @@ final class ClusterIdFile implements MetadataLog.Listener {
         this.file = directory.resolve("cluster-id");
     }
 
-    /** Empty until this controller has applied a log at the required level. Any thread. */
+    /** Empty until this controller has applied a log. Any thread. */
     String id() {
         return id;
     }
@@ -50,7 +46,7 @@ final class ClusterIdFile implements MetadataLog.Listener {
 
     @Override
     public void onSnapshot(MetadataImage image) {
-        if (image.clusterId().equals(id) || image.featureLevel(RulesLevels.FEATURE) < LEVEL) {
+        if (image.clusterId().equals(id) || image.clusterId().isEmpty()) {
             return;
         }
         id = image.clusterId();

@@ -23,7 +23,10 @@ public interface MetadataLog extends AutoCloseable {
     /** The state after the last applied command. Thread-safe. */
     MetadataImage image();
 
-    /** Whether this controller is the leader and has applied all entries of earlier terms. */
+    /**
+     * Whether this controller is the leader, has applied all entries of earlier terms, and has
+     * raised older metadata to a supported level.
+     */
     boolean isLeader();
 
     /** The id of the leader as known to this controller, or -1. */

@@ -129,17 +129,11 @@ final class PeerProbe implements AutoCloseable {
         return query(id, Message.EMPTY);
     }
 
-    /** The highest rules level of another controller; 0 if it is down or does not report one. */
-    int levelMax(int id) {
-        return reportedLevelMax(id).orElse(0);
-    }
-
-    /** Whether another controller has responded, and does not support the level. */
-    boolean predates(int id, int level) {
-        return reportedLevelMax(id).filter(max -> max < level).isPresent();
-    }
-
-    private Optional<Integer> reportedLevelMax(int id) {
+    /**
+     * @return the highest rules level of another controller, which is 0 if its release is too old
+     *     to report one; empty when it did not respond
+     */
+    Optional<Integer> levelMax(int id) {
         return query(id, Message.valueOf(RulesLevels.FEATURE))
                 .map(level -> level.matches("\\d{1,4}") ? Integer.parseInt(level) : 0);
     }

@@ -3,7 +3,6 @@ package io.taffrail.controller.quorum;
 import io.taffrail.controller.quorum.PeerProbe.Empty;
 import io.taffrail.controller.quorum.PeerProbe.Established;
 import io.taffrail.controller.quorum.PeerProbe.PeerState;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +45,7 @@ final class QuorumJoin implements AutoCloseable {
     private final QuorumConfig config;
     private final RaftServer server;
     private final JoinMarker marker;
-    private final SecretRequirement secretRequirement;
+
     private final CountDownLatch closed = new CountDownLatch(1);
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -60,15 +59,11 @@ final class QuorumJoin implements AutoCloseable {
     /**
      * @param server started, without a log or with one that was opened outside the quorum
      */
-    QuorumJoin(
-            QuorumConfig config,
-            RaftServer server,
-            JoinMarker marker,
-            SecretRequirement secretRequirement) {
+    QuorumJoin(QuorumConfig config, RaftServer server, JoinMarker marker) {
         this.config = config;
         this.server = server;
         this.marker = marker;
-        this.secretRequirement = secretRequirement;
+
         this.thread =
                 Thread.ofPlatform().daemon().name("controller-admission").unstarted(this::run);
     }
@@ -121,11 +116,7 @@ final class QuorumJoin implements AutoCloseable {
         if (established.isEmpty()) {
             return begin(others);
         }
-        for (Established other : established) {
-            if (probe.predates(other.id(), RulesLevels.QUORUM_SECRET)) {
-                secretRequirement.onEarlierRelease();
-            }
-        }
+
         for (Established other : established) {
             if (other.isLeader() && other.isStable()) {
                 return join(other, established);

@@ -9,7 +9,6 @@ import java.util.EnumSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
@@ -47,17 +46,15 @@ final class QuorumTlsTransition implements GrpcServices.Customizer {
     /**
      * @param quiet the time without plaintext connections after which no more are expected
      */
-    QuorumTlsTransition(QuorumKeys keys, BooleanSupplier requiresSecret, Duration quiet)
-            throws IOException {
+    QuorumTlsTransition(QuorumKeys keys, Duration quiet) throws IOException {
         this.sslContext =
                 GrpcUtil.buildSslContextForServer(
-                        new GrpcTlsConfig(keys.own(), keys.trusted(requiresSecret), true));
+                        new GrpcTlsConfig(keys.own(), keys.trusted(), true));
         this.quiet = quiet;
     }
 
     /** The Ratis parameters, which supplement its properties, for a controller that is starting. */
-    static Parameters parameters(QuorumConfig config, BooleanSupplier requiresSecret)
-            throws IOException {
+    static Parameters parameters(QuorumConfig config) throws IOException {
         QuorumKeys keys = config.keys();
         Parameters parameters = RatisProperties.parameters(keys);
         if (keys == null) {
@@ -67,7 +64,7 @@ final class QuorumTlsTransition implements GrpcServices.Customizer {
         if (keys.isTransition()) {
             Files.writeString(marker, "");
         }
-        var transition = new QuorumTlsTransition(keys, requiresSecret, QUIET);
+        var transition = new QuorumTlsTransition(keys, QUIET);
         transition.isOver = !Files.exists(marker);
         if (!transition.isOver && !keys.isTransition()) {
             LOG.info(

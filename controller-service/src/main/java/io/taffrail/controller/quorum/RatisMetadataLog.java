@@ -64,7 +64,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private final Consumer<Throwable> onBroken;
     private final AppliedState state = new AppliedState();
     private final ClusterIdFile clusterId;
-    private final SecretRequirement secretRequirement;
+    private final AutomaticUpgrade upgrade;
     private final Set<Integer> seenVoters = ConcurrentHashMap.newKeySet();
     private final ClusterCheck clusterCheck;
     private final LeaderWatch leaderWatch;
@@ -84,6 +84,9 @@ public final class RatisMetadataLog implements MetadataLog {
                     TimeUnit.MINUTES,
                     new LinkedBlockingQueue<>(),
                     Thread.ofPlatform().daemon().name("controller-submissions").factory());
+
+    /** An elected controller leads only once the metadata has a supported level. */
+    private volatile boolean isElected;
 
     private volatile boolean isLeader;
     private volatile int leaderId = -1;
@@ -120,8 +123,7 @@ public final class RatisMetadataLog implements MetadataLog {
                 new ClusterCheck(
                         config, clusterId::id, () -> RatisStatus.isOnlyVoter(server), onBroken);
         this.leaderWatch = new LeaderWatch(config, clock, () -> server);
-        this.secretRequirement = new SecretRequirement(config.directory());
-        state.listen(secretRequirement);
+        this.upgrade = new AutomaticUpgrade(config, this, onBroken);
         state.listen(clusterId);
     }
 
@@ -162,6 +164,9 @@ public final class RatisMetadataLog implements MetadataLog {
     @Override
     public void start() throws IOException {
         openServer();
+        if (!config.isAlone()) {
+            upgrade.watchVoters();
+        }
         QuorumWarnings.warnOfOpenListener(config);
         if (diskWatch != null) {
             diskWatch.start();
@@ -185,13 +190,13 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     private void open(JoinMarker marker) throws IOException {
-        secretRequirement.load();
+
         var machine =
                 new RatisStateMachine(
                         state,
                         resumedIndex,
                         clusterId::id,
-                        this::onLeadership,
+                        this::onElection,
                         this::onLeaderChanged,
                         onBroken,
                         this::onLogFailed,
@@ -235,7 +240,7 @@ public final class RatisMetadataLog implements MetadataLog {
             }
         }
         if (mustBeAdmitted) {
-            var join = new QuorumJoin(config, raft, marker, secretRequirement);
+            var join = new QuorumJoin(config, raft, marker);
             admission = join;
             join.start();
         }
@@ -256,7 +261,7 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     private Parameters parameters() throws IOException {
-        Parameters parameters = QuorumTlsTransition.parameters(config, secretRequirement::applies);
+        Parameters parameters = QuorumTlsTransition.parameters(config);
         // A quorum of one loads none of gRPC's classes.
         return config.isAlone()
                 ? parameters
@@ -356,7 +361,8 @@ public final class RatisMetadataLog implements MetadataLog {
         RaftServer raft = server;
         try {
             return RatisStatus.of(config, raft == null ? null : raft.getDivision(RatisNames.GROUP));
-        } catch (IOException e) {
+        } catch (IOException | IllegalStateException e) {
+            // Ratis throws the latter while it opens or closes its log.
             LOG.debug("the quorum's state is not known yet", e);
             return RatisStatus.of(config, null);
         }
@@ -461,6 +467,7 @@ public final class RatisMetadataLog implements MetadataLog {
 
     @Override
     public void close() throws IOException {
+        upgrade.close();
         if (diskWatch != null) {
             diskWatch.close();
         }
@@ -560,7 +567,20 @@ public final class RatisMetadataLog implements MetadataLog {
                 cause == null ? "no reason given" : String.valueOf(cause.getMessage()));
     }
 
-    private synchronized void onLeadership(boolean leads) {
+    private synchronized void onElection(boolean isWon) {
+        isElected = isWon;
+        RaftServer raft = server;
+        if (isWon && raft != null && upgrade.isDue()) {
+            upgrade.raise(
+                    () -> isElected && server == raft,
+                    command -> submit(raft, command, "Controller"),
+                    this::updateLeadership);
+        }
+        updateLeadership();
+    }
+
+    private synchronized void updateLeadership() {
+        boolean leads = isElected && !upgrade.isDue();
         if (isLeader != leads) {
             isLeader = leads;
             LOG.info(
@@ -579,7 +599,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private void onLeaderChanged(@Nullable RaftPeerId leader) {
         leaderId = leader == null ? -1 : RatisNames.id(leader);
         if (leaderId != config.nodeId()) {
-            onLeadership(false);
+            onElection(false);
         }
     }
 }

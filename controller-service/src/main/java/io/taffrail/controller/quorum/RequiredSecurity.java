@@ -3,7 +3,6 @@ package io.taffrail.controller.quorum;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,8 +19,6 @@ import org.slf4j.LoggerFactory;
 public final class RequiredSecurity implements MetadataLog.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequiredSecurity.class);
-
-    private static final short LEVEL = 7;
 
     private final Path file;
     private final List<String> enabled;
@@ -61,7 +58,7 @@ public final class RequiredSecurity implements MetadataLog.Listener {
 
     @Override
     public void onSnapshot(MetadataImage image) {
-        if (isRecorded || image.featureLevel(RulesLevels.FEATURE) < LEVEL) {
+        if (isRecorded || image.clusterId().isEmpty()) {
             return;
         }
         try {

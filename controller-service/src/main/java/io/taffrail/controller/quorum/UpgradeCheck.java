@@ -22,16 +22,13 @@ final class UpgradeCheck {
             QuorumConfig config, MetadataLog log, ControllerCommand command) {
         if (config.isAlone()
                 || !(command instanceof UpdateFeature update)
-                || update.level() < RulesLevels.RESIZING
-                || update.level() <= log.image().featureLevel(RulesLevels.FEATURE)) {
+                || update.level() <= log.image().rulesLevel()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return CompletableFuture.supplyAsync(
                 () ->
                         log.quorum().voters().stream()
-                                .filter(voter ->
-                                        voter.id() != config.nodeId()
-                                                && levelMax(config, voter) < update.level())
+                                .filter(voter -> levelMax(config, voter).orElse(0) < update.level())
                                 .findFirst()
                                 .map(voter ->
                                         Rejected.because(
@@ -43,11 +40,15 @@ final class UpgradeCheck {
                 task -> Thread.ofPlatform().daemon().name("upgrade-check").start(task));
     }
 
-    private static int levelMax(QuorumConfig config, QuorumStatus.Voter voter) {
+    /** As {@link PeerProbe#levelMax}. Blocks. */
+    static Optional<Integer> levelMax(QuorumConfig config, QuorumStatus.Voter voter) {
+        if (voter.id() == config.nodeId()) {
+            return Optional.of((int) RulesLevels.SUPPORTED.max());
+        }
         try (var probe = new PeerProbe(List.of(LeadershipTransfer.peer(voter)), config.keys())) {
             return probe.levelMax(voter.id());
         } catch (IOException e) {
-            return 0;
+            return Optional.empty();
         }
     }
 }

@@ -7,11 +7,6 @@ import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationResponseData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import org.apache.kafka.common.message.UpdateFeaturesResponseData;
@@ -19,27 +14,23 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The behaviour at each feature level, as seen over a connection (KIP-584). */
+/** Feature levels, as seen over a connection (KIP-584). */
 class RulesLevelApiTest {
 
     private static final byte UPGRADE = 1;
     private static final byte DOWNGRADE = 2;
-    private static final byte BROKER_RESOURCE = 4;
 
     @RegisterExtension private final LoneController controller = new LoneController(Map.of());
 
     @Test
-    void aDrainIsRejectedUntilTheLevelIsFinalized() throws Exception {
+    void everyDowngradeIsRejected() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
-            assertThat(finalizeLevel(one, 1, DOWNGRADE)).isEqualTo(Errors.NONE);
+            for (int level = -1; level < FeatureRules.RULES_LEVEL_MAX; level++) {
+                assertThat(finalizeLevel(one, level, DOWNGRADE))
+                        .isEqualTo(Errors.INVALID_UPDATE_VERSION);
+            }
 
-            AlterConfigsResourceResponse rejected = drain(one);
-            assertThat(Errors.forCode(rejected.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
-            assertThat(rejected.errorMessage())
-                    .contains("requires taffrail.rules level 2, but the cluster is at level 1");
-
-            assertThat(finalizeLevel(one, 2, UPGRADE)).isEqualTo(Errors.NONE);
-            assertThat(drain(one).errorCode()).isZero();
+            assertThat(controller.image().rulesLevel()).isEqualTo(FeatureRules.RULES_LEVEL_MAX);
         }
     }
 
@@ -57,9 +48,6 @@ class RulesLevelApiTest {
         try (var one = TestNode.broker(0, controller.port())) {
             assertThat(register(one)).isEqualTo(Errors.UNSUPPORTED_VERSION);
             assertThat(controller.image().node(7)).isNull();
-
-            finalizeLevel(one, 1, DOWNGRADE);
-            assertThat(register(one)).isEqualTo(Errors.NONE);
         }
     }
 
@@ -82,14 +70,5 @@ class RulesLevelApiTest {
                                 .setMaxVersionLevel((short) level)
                                 .setUpgradeType(type));
         return Errors.forCode(node.ask(request, UpdateFeaturesResponseData.class).errorCode());
-    }
-
-    private static AlterConfigsResourceResponse drain(TestNode node) throws Exception {
-        var resource =
-                new AlterConfigsResource().setResourceType(BROKER_RESOURCE).setResourceName("0");
-        resource.configs().add(new AlterableConfig().setName("broker.drain").setValue("true"));
-        var request = new IncrementalAlterConfigsRequestData();
-        request.resources().add(resource);
-        return node.ask(request, IncrementalAlterConfigsResponseData.class).responses().getFirst();
     }
 }

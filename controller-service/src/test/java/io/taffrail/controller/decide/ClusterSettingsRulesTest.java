@@ -22,6 +22,7 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -44,7 +45,7 @@ class ClusterSettingsRulesTest {
                 List.of(new Endpoint(Endpoint.KAFKA, "host-" + id, 9092)),
                 null,
                 List.of(new UUID(disk, id)),
-                RulesLevels.SUPPORTED,
+                Given.ALL_LEVELS,
                 ClusterSettings.declaredIn(properties));
     }
 
@@ -208,14 +209,11 @@ class ClusterSettingsRulesTest {
                         ClusterSettings.joinLevelRejection(
                                 given.image, Map.of(RulesLevels.FEATURE, highest)))
                 .isEmpty();
-        assertThat(ClusterSettings.joinLevelRejection(given.image, Map.of()).orElseThrow())
-                .contains("up to level 7", "at level " + highest);
-        given.when(level(7));
-        assertThat(ClusterSettings.joinLevelRejection(given.image, Map.of())).isEmpty();
-        assertThat(ClusterSettings.joinLevelRejection(given.image, null).orElseThrow())
-                .contains("Upgrade it");
-        given.when(level(6));
-        assertThat(ClusterSettings.joinLevelRejection(given.image, null)).isEmpty();
+        for (var older :
+                Arrays.asList(Map.of(RulesLevels.FEATURE, "10"), Map.<String, String>of(), null)) {
+            assertThat(ClusterSettings.joinLevelRejection(given.image, older).orElseThrow())
+                    .contains("level " + highest, "Upgrade it");
+        }
     }
 
     @Test

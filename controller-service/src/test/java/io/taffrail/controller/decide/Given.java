@@ -11,6 +11,7 @@ import io.taffrail.controller.command.ControllerCommand.IsrMember;
 import io.taffrail.controller.command.ControllerCommand.IsrProposal;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
+import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.controller.command.StampedCommand;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
@@ -19,6 +20,7 @@ import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds a cluster's state by applying commands with the rules under test. */
 final class Given {
+
+    /** What the nodes in a stored log have declared. */
+    static final RulesLevels ALL_LEVELS = new RulesLevels((short) 1, RulesLevels.SUPPORTED.max());
 
     MetadataImage image = MetadataImage.EMPTY;
     private long index;
@@ -68,7 +73,8 @@ final class Given {
                         new UUID(100, ++incarnation),
                         List.of(new Endpoint(listener, "host-" + id, 9092)),
                         null,
-                        List.of()));
+                        List.of(),
+                        ALL_LEVELS));
         when(new UnfenceNode(id, image.node(id).epoch()));
         return this;
     }
@@ -83,9 +89,11 @@ final class Given {
         return this;
     }
 
+    /** A downgrade is replayed, as from the log of an earlier release. */
     CommandReply when(ControllerCommand command) {
         Optional<Rejected> rejection = FeatureRules.rejection(image, command);
-        if (rejection.isPresent()) {
+        boolean isStored = command instanceof UpdateFeature update && update.mayDowngrade();
+        if (rejection.isPresent() && !isStored) {
             lastEvents = List.of();
             return rejection.get();
         }
@@ -145,6 +153,7 @@ final class Given {
                 new UUID(100, incarnation),
                 List.of(new Endpoint(Endpoint.KAFKA, "host-" + id, 9092)),
                 rack,
-                id >= 1_000 ? List.of() : List.of(new UUID(200, id)));
+                id >= 1_000 ? List.of() : List.of(new UUID(200, id)),
+                ALL_LEVELS);
     }
 }

@@ -41,12 +41,11 @@ class MirrorSettingsTest {
     private final Given given = Given.brokers(1);
 
     @Test
-    void theLevelCannotBeLoweredUntilTheTopicIsPromoted() {
+    void aStoredDowngradeRemovesTheSourceOfAPromotedTopic() {
         given.when(level(7));
         assertThat(given.rejection(CREATE)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         given.when(level(8));
         given.when(CREATE);
-        assertThat(given.rejection(level(7))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
 
         given.when(PROMOTE);
         assertThat(given.image.configs(TOPIC)).containsOnlyKeys(SOURCE);
@@ -119,7 +118,6 @@ class MirrorSettingsTest {
         assertThat(given.when(new AlterConfigs(group, List.of(resume), true)))
                 .isEqualTo(new Accepted());
         assertThat(MirrorConfigs.awaitsPromotion(given.image, id)).isTrue();
-        assertThat(given.rejection(level(8))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
 
         given.when(promotion());
         assertThat(MirrorConfigs.awaitsPromotion(given.image, id)).isFalse();

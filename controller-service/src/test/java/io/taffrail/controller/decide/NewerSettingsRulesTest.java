@@ -40,7 +40,6 @@ class NewerSettingsRulesTest {
 
         given.when(level(8));
         assertThat(given.when(set(TOPIC, name, value))).isEqualTo(new Accepted());
-        assertThat(given.rejection(level(7))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
 
         given.when(delete(name));
         assertThat(given.when(level(7))).isEqualTo(new Accepted());
@@ -55,7 +54,6 @@ class NewerSettingsRulesTest {
 
         given.when(level(11));
         assertThat(given.when(set(TOPIC, name, value))).isEqualTo(new Accepted());
-        assertThat(given.rejection(level(10))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
     }
 
     @Test
@@ -68,7 +66,6 @@ class NewerSettingsRulesTest {
 
         given.when(level(11));
         assertThat(given.when(standbys)).isEqualTo(new Accepted());
-        assertThat(given.rejection(level(10))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
     }
 
     @Test

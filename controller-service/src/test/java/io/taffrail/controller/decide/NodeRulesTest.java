@@ -224,7 +224,7 @@ class NodeRulesTest {
                 .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
         assertThat(given.rejection(new UpdateFeature(FeatureRules.RULES, (short) 99, false)))
                 .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
-        assertThat(given.rejection(new UpdateFeature(FeatureRules.RULES, (short) 0, true)))
+        assertThat(given.rejection(new UpdateFeature(FeatureRules.RULES, (short) 0, false)))
                 .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
         assertThat(
                         given.when(

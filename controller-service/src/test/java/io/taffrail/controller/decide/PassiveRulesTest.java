@@ -80,10 +80,8 @@ class PassiveRulesTest {
     }
 
     @Test
-    void onlyAnActiveClusterReturnsToTheEarlierLevel() {
+    void aStoredDowngradeRemovesTheMode() {
         var downgrade = new UpdateFeature(FeatureRules.RULES, (short) 9, true);
-        given.when(set("true"));
-        assertThat(given.rejection(downgrade)).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
 
         given.when(set("false"));
         given.when(downgrade);

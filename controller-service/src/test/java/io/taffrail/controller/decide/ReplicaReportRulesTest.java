@@ -339,9 +339,6 @@ class ReplicaReportRulesTest {
                 .isFalse();
         assertThat(given.when(new AllocateProducerIds(1, given.epoch(1))))
                 .isEqualTo(new ProducerIds(0, 1_000));
-        MetadataImage copy = given.image;
-        given.topic("newer", List.of(List.of(1)));
-        assertThat(Rollback.between(given.image, copy)).startsWith("metadata entry");
     }
 
     @Test

@@ -25,15 +25,13 @@ class ScheduleRulesTest {
     private final Given given = Given.brokers(1).topic("t", List.of(List.of(1)));
 
     @Test
-    void aScheduleNeedsLevel9AndKeepsTheClusterThere() {
+    void aScheduleNeedsLevel9AndIsDeletedWithItsTopic() {
         given.when(level(8));
-        assertThat(given.rejection(create(SCHEDULE, 1))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         assertThat(given.rejection(set("t", "schedule.max.records", "5")))
                 .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
 
         given.when(level(9));
         given.when(create(SCHEDULE, 1));
-        assertThat(given.rejection(level(8))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
 
         given.when(delete("t"));
         assertThat(given.image.topic(SCHEDULE)).isNull();

@@ -131,10 +131,8 @@ class StateTopicRulesTest {
         assertThat(value(KEYS, "retention.ms")).isEqualTo("3600000");
     }
 
-    @ParameterizedTest
-    @ValueSource(shorts = {5, 6})
-    void aDefaultOfUncleanElectionsElectsOnlyInOtherTopics(short level) {
-        given.when(new UpdateFeature(FeatureRules.RULES, level, true));
+    @Test
+    void aDefaultOfUncleanElectionsElectsOnlyInOtherTopics() {
         given.topic(KEYS, List.of(List.of(1, 2))).topic("orders", List.of(List.of(1, 2)));
         addOverrides();
         given.when(new FenceNode(2, given.epoch(2)));

@@ -16,7 +16,6 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.ImageCodec;
-import io.taffrail.kernel.metadata.MetadataImage;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -79,33 +78,12 @@ class WebhookRulesTest {
     }
 
     @Test
-    void lagThresholdsAndUnderscoreHostsNeedLevel7() {
-        var lower = new UpdateFeature(FeatureRules.RULES, (short) 6, true);
-        MetadataImage empty = given.image;
+    void lagThresholdsAreValidated() {
         assertThat(given.rejection(thresholds("a=5s"))).isEqualTo(ErrorCode.INVALID_CONFIG);
         assertThat(given.rejection(thresholds("a=1,a=2"))).isEqualTo(ErrorCode.INVALID_CONFIG);
         given.when(thresholds("a=b=1, *=2"));
         assertThat(AlertConfigs.lagMs(EffectiveConfigs.ofCluster(given.image)))
                 .isEqualTo(Map.of("a=b", 1L, "*", 2L));
-        assertThat(FeatureRules.rejection(given.image, lower)).isPresent();
-
-        given.image = empty;
-        given.when(
-                put(
-                        new Webhook(
-                                first.id(),
-                                first.revision(),
-                                "http://a_b",
-                                1,
-                                first.creator(),
-                                7,
-                                first.secrets()),
-                        null));
-        assertThat(FeatureRules.rejection(given.image, lower)).isPresent();
-
-        given.image = empty;
-        assertThat(given.when(lower)).isEqualTo(new Accepted());
-        assertThat(FeatureRules.rejection(given.image, thresholds("a=1"))).isPresent();
     }
 
     private static AlterConfigs thresholds(String value) {

@@ -3,10 +3,7 @@ package io.taffrail.controller.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.access.AccessImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.NodeSecret;
 import io.taffrail.protocol.security.NodeSecurity;
@@ -99,21 +96,14 @@ class EncryptedQuorumTest {
         }
     }
 
-    /** Keys without a secret send what releases before level 9 send. */
     @Test
-    void theSecretIsRequiredFromLevel9AndWhileTheLevelIsUnknown() throws Exception {
+    void theSecretIsRequiredWithAndWithoutALog() throws Exception {
         QuorumKeys proving = keys(NodeSecret.random(), false);
-        QuorumKeys earlier = keys(false);
+        QuorumKeys unproven = keys(false);
         try (var controllers = new ThreeControllers(directory, 1_000)) {
-            controllers.encryptBy(earlier);
+            controllers.encryptBy(proving);
             controllers.startAll().foundWithABroker();
-            setLevel(controllers, 8);
-            assertThat(controllers.directory(1).resolve("secret-required")).doesNotExist();
-            restartAll(controllers, proving, "upgraded");
-            assertThat(responds(controllers, earlier)).isTrue();
-
-            setLevel(controllers, 9);
-            assertThat(responds(controllers, earlier)).isFalse();
+            assertThat(responds(controllers, unproven)).isFalse();
 
             for (int id = 1; id <= 3; id++) {
                 controllers.stop(id);
@@ -121,7 +111,7 @@ class EncryptedQuorumTest {
             controllers.wipe(1);
             controllers.start(1);
             assertThat(responds(controllers, proving)).isTrue();
-            assertThat(responds(controllers, earlier)).isFalse();
+            assertThat(responds(controllers, unproven)).isFalse();
         }
     }
 
@@ -134,7 +124,6 @@ class EncryptedQuorumTest {
         try (var controllers = new ThreeControllers(directory, 1_000)) {
             controllers.encryptBy(keys(old, false));
             controllers.startAll().foundWithABroker();
-            setLevel(controllers, 9);
 
             restartAll(controllers, keys(old, true), "begun");
             restartAll(controllers, keys(next, true), "changed");
@@ -142,16 +131,6 @@ class EncryptedQuorumTest {
 
             assertThat(responds(controllers, keys(old, false))).isFalse();
         }
-    }
-
-    private static void setLevel(ThreeControllers controllers, int level) throws Exception {
-        assertThat(
-                        ThreeControllers.ask(
-                                controllers.leader(),
-                                new UpdateFeature(RulesLevels.FEATURE, (short) level, true)))
-                .isInstanceOf(Accepted.class);
-        controllers.createTopic("level-" + level);
-        controllers.awaitEqualImages();
     }
 
     private static void restartAll(ThreeControllers controllers, QuorumKeys keys, String step)
@@ -245,7 +224,7 @@ class EncryptedQuorumTest {
     @Test
     void plaintextIsDisabledOnceNoPeerUsesIt() throws IOException {
         Path marker = Files.createFile(directory.resolve("changes-over"));
-        var changeOver = new QuorumTlsTransition(keys(false), () -> true, Duration.ofMillis(10));
+        var changeOver = new QuorumTlsTransition(keys(false), Duration.ofMillis(10));
 
         changeOver.endWhenQuiet(marker);
 

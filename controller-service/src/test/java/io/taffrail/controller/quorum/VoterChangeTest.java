@@ -10,7 +10,6 @@ import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +80,7 @@ class VoterChangeTest {
                             controllers.broken()::add)) {
                 alone.start();
                 await().atMost(Duration.ofSeconds(30)).until(alone::isLeader);
-                ThreeControllers.ask(alone, new ControllerCommand.CreateCluster((short) 5));
+                ThreeControllers.ask(alone, new ControllerCommand.CreateCluster());
             }
             controllers.start(1);
             for (int id : List.of(2, 3)) {
@@ -93,20 +92,17 @@ class VoterChangeTest {
                                 change(controllers, new VoterChange.Add(controllers.peer(id)))
                                         instanceof Accepted);
             }
-            var upgrade =
-                    new ControllerCommand.UpdateFeature(RulesLevels.FEATURE, (short) 6, false);
 
             controllers.stop(1);
-            assertThat(ThreeControllers.ask(controllers.leader(), upgrade).toString())
-                    .contains("controller 1 is down");
-            controllers.start(1);
-
             await().atMost(Duration.ofSeconds(30))
                     .until(() ->
-                            ThreeControllers.ask(controllers.leader(), upgrade)
+                            ThreeControllers.ask(
+                                            controllers.leader(),
+                                            new ControllerCommand.CreateCluster())
                                     instanceof Accepted);
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> controllers.log(1).image().featureLevel(RulesLevels.FEATURE) == 6);
+            controllers.start(1);
+            controllers.awaitEqualImages();
+            controllers.awaitVoters(1, 2, 3);
         }
     }
 

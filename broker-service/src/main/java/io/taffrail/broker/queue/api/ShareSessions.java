@@ -8,7 +8,6 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueKey;
@@ -70,12 +69,11 @@ final class ShareSessions {
 
     /** Why the request cannot be served at all, or null. */
     @Nullable Rejection validate(Member member) {
-        Rejection unsupported = QueueStateTopic.unsupported(queues.image());
-        return unsupported == null && (member.group.isEmpty() || member.id.isEmpty())
+        return member.group.isEmpty() || member.id.isEmpty()
                 ? new Rejection(
                         ErrorCode.INVALID_REQUEST,
                         "the group id or the member id is empty: specify both")
-                : unsupported;
+                : null;
     }
 
     synchronized @Nullable Rejection open(Member member, Exchange exchange) {

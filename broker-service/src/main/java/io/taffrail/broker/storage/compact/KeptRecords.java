@@ -64,9 +64,8 @@ public final class KeptRecords implements AutoCloseable {
      *     it deletes
      * @param mayExpire whether every replica is in sync: a replica that missed the tombstone would
      *     keep the deleted key forever
-     * @param leaveMark whether an {@link ExpiryMark} records where a tombstone was removed
      */
-    public record Tombstones(long nowMs, long keptMs, boolean mayExpire, boolean leaveMark) {}
+    public record Tombstones(long nowMs, long keptMs, boolean mayExpire) {}
 
     /**
      * @param keys the key map of the log up to {@code readUpToOffset}
@@ -123,7 +122,7 @@ public final class KeptRecords implements AutoCloseable {
         recordsRead++;
         if (!hasRecords && hasDeleteHorizon && isOverdue()) {
             hasChanged = true;
-            hasExpired |= tombstones.leaveMark();
+            hasExpired = true;
             leaveGap();
             return;
         }
@@ -213,7 +212,7 @@ public final class KeptRecords implements AutoCloseable {
         }
         boolean isLast = record.offset() >= keys.offsetOf(KeyHash.of(record));
         boolean expires = isLast && record.valueLength() < 0 && mayDropTombstones;
-        hasExpired |= expires && tombstones.leaveMark();
+        hasExpired |= expires;
         return isLast && !expires;
     }
 

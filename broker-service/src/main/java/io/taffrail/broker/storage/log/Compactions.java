@@ -113,14 +113,9 @@ public final class Compactions {
      * Plans the compaction of the part that {@link #due} returned in the same loop iteration.
      *
      * @param mayDropTombstones whether every replica is in sync
-     * @param marksExpiry whether the cluster's feature level allows an {@code ExpiryMark}
      */
     public LogCompaction begin(
-            DirtyPart dirty,
-            boolean mayDropTombstones,
-            boolean marksExpiry,
-            CompactionLimits limits,
-            long nowMs)
+            DirtyPart dirty, boolean mayDropTombstones, CompactionLimits limits, long nowMs)
             throws IOException {
         // The output would have the temporary names of an unfinished swap.
         finish(state::finishChange);
@@ -128,11 +123,7 @@ public final class Compactions {
         closed.removeIf(each -> each.baseOffset() >= dirty.toOffset());
 
         var tombstones =
-                new Tombstones(
-                        nowMs,
-                        state.config().compaction().tombstoneMs(),
-                        mayDropTombstones,
-                        marksExpiry);
+                new Tombstones(nowMs, state.config().compaction().tombstoneMs(), mayDropTombstones);
         return new LogCompaction(
                 new LogCompaction.Plan(
                         state.disk,

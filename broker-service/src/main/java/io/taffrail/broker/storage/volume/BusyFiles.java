@@ -29,7 +29,6 @@ public final class BusyFiles {
     private final Set<Entry> files = new LinkedHashSet<>();
     private final Set<Entry> untrimmed = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Boolean canPreallocate;
-    private volatile boolean isEnabled = true;
 
     BusyFiles(Disk disk, Path directory, TailPool pool) {
         this.disk = disk;
@@ -41,16 +40,9 @@ public final class BusyFiles {
         return pool;
     }
 
-    /** Files that are busy stay so until they have used their space, or for a few ticks. */
-    public void enable(boolean isAllowed) {
-        isEnabled = isAllowed;
-    }
-
     /** Makes memory available; false if appends must go to their files. It can take long. */
     public boolean prepare(Buffering buffering) {
-        return isEnabled
-                && canPreallocate()
-                && (buffering == Buffering.APPENDS || pool.replenish());
+        return canPreallocate() && (buffering == Buffering.APPENDS || pool.replenish());
     }
 
     /** Only on a file system where logs can be busy: others return such space themselves. */

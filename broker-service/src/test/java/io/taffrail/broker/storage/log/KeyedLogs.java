@@ -78,7 +78,7 @@ public final class KeyedLogs {
     public static LogCompaction begin(PartitionLog log, CompactionLimits limits, long nowMs)
             throws IOException {
         DirtyPart dirty = log.compactions().due(log.view().endOffset(), nowMs);
-        return dirty == null ? null : log.compactions().begin(dirty, true, true, limits, nowMs);
+        return dirty == null ? null : log.compactions().begin(dirty, true, limits, nowMs);
     }
 
     public static void finish(PartitionLog log, LogCompaction compaction) throws IOException {

@@ -84,6 +84,7 @@ public final class ClusterSettings {
         return resource.type() == ConfigResource.Type.CONTROLLER && !resource.name().isEmpty();
     }
 
+    /** False while a controller replays commands that were stored before these rules existed. */
     public static boolean areSupported(MetadataImage image) {
         return image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.CLUSTER_SETTINGS;
     }
@@ -240,19 +241,16 @@ public final class ClusterSettings {
      * Why a node is too old to join. Its controller would become a voter, and then stop on the
      * metadata.
      *
-     * @param properties they have the node's highest level, except from a release that supports
-     *     level 7. Null from an earlier one
+     * @param properties they have the node's highest level, unless its release is older still
      */
     public static Optional<String> joinLevelRejection(
             MetadataImage image, @Nullable Map<String, String> properties) {
-        String highest =
-                properties == null ? "6" : properties.getOrDefault(RulesLevels.FEATURE, "7");
-        short level = image.featureLevel(RulesLevels.FEATURE);
-        return highest.matches("\\d{1,4}") && Integer.parseInt(highest) >= level
+        String highest = properties == null ? "" : properties.getOrDefault(RulesLevels.FEATURE, "");
+        return highest.matches("\\d{1,4}") && Integer.parseInt(highest) >= image.rulesLevel()
                 ? Optional.empty()
                 : Optional.of(
-                        "The new node supports %s up to level %s, but the cluster is at level %d. Upgrade it to the cluster's version."
-                                .formatted(RulesLevels.FEATURE, highest, level));
+                        "The new node does not support %s level %d. Upgrade it to the cluster's version."
+                                .formatted(RulesLevels.FEATURE, image.rulesLevel()));
     }
 
     /** Why a node must not join with these settings, with both values and the remedy. */
@@ -264,12 +262,12 @@ public final class ClusterSettings {
                     overrides.getFirst().describe() + ". " + overrides.getFirst().remedy());
         }
         Map<String, String> cluster = staticValues(image);
-        boolean inherits = areSupported(image);
+
         var differences = new ArrayList<String>();
         for (DataSetting setting : DataSetting.ALL) {
             String own = setting.in(properties);
             String shared = setting.orDefault(cluster.get(setting.name()));
-            if ((own != null || !inherits)
+            if (own != null
                     && canConflict(image, setting)
                     && !setting.orDefault(own).equals(shared)) {
                 differences.add(
@@ -284,9 +282,7 @@ public final class ClusterSettings {
                 ? Optional.empty()
                 : Optional.of(
                         String.join("; ", differences)
-                                + (inherits
-                                        ? ". Start the node without these settings, so that it inherits them."
-                                        : ". Start the node with the cluster's values, or run `taffrail cluster finalize-upgrade` so that it can inherit them."));
+                                + ". Start the node without these settings, so that it inherits them.");
     }
 
     /**

@@ -131,7 +131,7 @@ public final class TierConfigs {
                         BOOLEAN,
                         false,
                         any(),
-                        "Confirms that a replicated topic was never compacted. Enabling remote.storage.enable requires it if the topic was created before the upgrade to 0.3.0 was finalized.")
+                        "Confirms that a replicated topic was never compacted. Enabling remote.storage.enable requires it if the cluster has no record of the topic's earlier cleanup policies.")
                 .with(
                         LOCAL_RETENTION_BYTES,
                         LONG,

@@ -175,11 +175,6 @@ public final class MetadataImage {
         return topics.losses();
     }
 
-    /** Whether the cluster is at level {@link RulesLevels#UNREAD_RECORDS} or above. */
-    public boolean reportsLosses() {
-        return featureLevel(RulesLevels.FEATURE) >= RulesLevels.UNREAD_RECORDS;
-    }
-
     public @Nullable NodeImage node(int id) {
         return nodes.node(id);
     }
@@ -221,6 +216,16 @@ public final class MetadataImage {
 
     public short featureLevel(String feature) {
         return features.levels().getOrDefault(feature, (short) 0);
+    }
+
+    /** Whether the cluster is at level {@link RulesLevels#UNREAD_RECORDS} or above. */
+    public boolean reportsLosses() {
+        return rulesLevel() >= RulesLevels.UNREAD_RECORDS;
+    }
+
+    /** The level of {@link RulesLevels#FEATURE}; 0 before the cluster is created. */
+    public short rulesLevel() {
+        return featureLevel(RulesLevels.FEATURE);
     }
 
     /** Users, ACLs and quotas. */

@@ -103,7 +103,8 @@ public final class RecoveryImage {
     }
 
     /**
-     * Whether the node has served at this level, so that its directories have a broker checkpoint.
+     * Whether the node has served since checkpoints exist, so that its directories have one. Stored
+     * data of level 5 or lower has none.
      */
     public boolean hasCheckpoints(int nodeId) {
         return checkpointing.contains(nodeId);
@@ -211,14 +212,7 @@ public final class RecoveryImage {
             // Controllers that start from a snapshot of a lower level have none.
             case FeatureLevelChanged e when e.level() < RulesLevels.REPLICA_REPORTS ->
                     with(TreePMap.empty()).with(TreePSet.empty(), times);
-            case FeatureLevelChanged _ ->
-                    with(
-                            checkpointing.plusAll(
-                                    before.nodes().stream()
-                                            .filter(NodeImage::isActive)
-                                            .map(NodeImage::id)
-                                            .toList()),
-                            times);
+
             case RecoveryRestored e -> {
                 RecoveryImage restored =
                         withStopped(TreePSet.from(e.stoppedNodes()))

@@ -3,8 +3,8 @@ package io.taffrail.kernel.metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects metadata that was restored from an older copy, by the changes that it lacks. Entries
- * without a change raise the log index too, so it counts only at levels that keep no times.
+ * Detects metadata that was restored from an older copy, by the changes that it lacks. The log
+ * index does not show them, because entries without a change raise it too.
  */
 public final class Rollback {
 
@@ -23,16 +23,13 @@ public final class Rollback {
         if (!known.clusterId().equals(current.clusterId())) {
             return "cluster id " + known.clusterId();
         }
-        boolean hasTimes = known.hasReplicaReports() && current.hasReplicaReports();
-        if (!hasTimes && current.appliedIndex() < known.appliedIndex()) {
-            return "metadata entry " + known.appliedIndex();
-        }
+
         if (current.nextProducerId() < known.nextProducerId()) {
             return "producer id " + (known.nextProducerId() - 1);
         }
-        boolean knowsDeletions = hasTimes && !current.recovery().isFull();
+        boolean knowsDeletions = !current.recovery().isFull();
         long lastMs = known.recovery().times().lastMs();
-        if (hasTimes && current.recovery().times().lacks(lastMs)) {
+        if (current.recovery().times().lacks(lastMs)) {
             return "the change at " + lastMs + " ms since 1970";
         }
         for (TopicImage topic : known.topics()) {

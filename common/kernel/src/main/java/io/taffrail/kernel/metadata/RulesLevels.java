@@ -13,7 +13,7 @@ public record RulesLevels(short min, short max) {
     public static final String FEATURE = "taffrail.rules";
 
     /** What this build supports. docs/reference/feature-levels.md lists what each level enables. */
-    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 11);
+    public static final RulesLevels SUPPORTED = new RulesLevels((short) 11, (short) 11);
 
     /** The level from which gateways coordinate groups. */
     public static final short COORDINATED_GROUPS = 3;
@@ -176,6 +176,12 @@ public record RulesLevels(short min, short max) {
 
     /** From this level on, an election prefers an empty log to those that end before its start. */
     public static final short RANKED_EMPTY_LOGS = 11;
+
+    /** Why a node cannot serve metadata below the supported levels, and the remedy. */
+    public static String describeTooLow(MetadataImage image) {
+        return "the cluster is at %s level %d, but this release requires level %d: if all other nodes run 0.5.0, run `taffrail cluster finalize-upgrade`; otherwise stop all nodes, and then start each with this release (docs/guides/upgrade.md)"
+                .formatted(FEATURE, image.rulesLevel(), SUPPORTED.min);
+    }
 
     public boolean includes(short level) {
         return level >= min && level <= max;

@@ -41,7 +41,8 @@ public final class ScheduleTopics {
                         : areEnabled(image));
     }
 
-    public static boolean areEnabled(MetadataImage image) {
+    /** False while a controller replays commands that were stored before schedules existed. */
+    private static boolean areEnabled(MetadataImage image) {
         return image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.SCHEDULES;
     }
 
@@ -58,15 +59,7 @@ public final class ScheduleTopics {
 
     /** Why the topic cannot have a schedule, or null. It need not exist. */
     public static @Nullable Rejection rejection(MetadataImage image, String topic) {
-        if (!areEnabled(image)) {
-            return new Rejection(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "delayed delivery requires %s level %d, but the cluster is at level %d: run `taffrail cluster finalize-upgrade` once all nodes are upgraded"
-                            .formatted(
-                                    RulesLevels.FEATURE,
-                                    RulesLevels.SCHEDULES,
-                                    image.featureLevel(RulesLevels.FEATURE)));
-        }
+
         int lengthMax = TopicNames.LENGTH_MAX - PREFIX.length();
         if (topic.length() > lengthMax) {
             return invalid(

@@ -2,8 +2,6 @@ package io.taffrail.protocol.access;
 
 import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.wire.ChangeAccessRequest;
@@ -16,7 +14,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +31,6 @@ public final class AuditTrail {
 
     private record Entry(Caller caller, Audit audit) {}
 
-    private final Supplier<MetadataImage> images;
     private final BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller;
     private final Executor executor;
     private final Executor retryExecutor;
@@ -43,22 +39,18 @@ public final class AuditTrail {
     /**
      * @param controller returns a future that reports whether the entry was stored
      */
-    public AuditTrail(
-            Supplier<MetadataImage> images,
-            BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller) {
+    public AuditTrail(BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller) {
         this(
-                images,
                 controller,
                 ForkJoinPool.commonPool(),
                 CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS));
     }
 
     AuditTrail(
-            Supplier<MetadataImage> images,
             BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller,
             Executor executor,
             Executor retryExecutor) {
-        this.images = images;
+
         this.controller = controller;
         this.executor = executor;
         this.retryExecutor = retryExecutor;
@@ -66,7 +58,6 @@ public final class AuditTrail {
 
     public static AuditTrail through(ControllerLink link) {
         return new AuditTrail(
-                link::image,
                 (caller, audit) ->
                         link.sendFor(
                                         new Requester(caller, ""),
@@ -81,9 +72,7 @@ public final class AuditTrail {
 
     public void record(Caller caller, Audit audit) {
         log(caller, audit);
-        if (images.get().featureLevel(RulesLevels.FEATURE) < RulesLevels.ACCOUNTS) {
-            return;
-        }
+
         var entry = new Entry(caller, audit);
         synchronized (waiting) {
             if (waiting.size() >= WAITING_MAX) {

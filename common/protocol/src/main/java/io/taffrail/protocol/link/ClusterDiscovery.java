@@ -1,5 +1,7 @@
 package io.taffrail.protocol.link;
 
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.wire.FollowMetadataResponse;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +17,9 @@ final class ClusterDiscovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDiscovery.class);
 
+    /** Each request adds an entry to the metadata log. */
+    private static final long RAISE_RETRY_MS = 1_000;
+
     private final Loop loop;
     private final ControllerRotation rotation;
     private final FollowedImage followed;
@@ -24,6 +29,7 @@ final class ClusterDiscovery {
     private final RetryNotices notices = new RetryNotices();
     private final CompletableFuture<String> discovered = new CompletableFuture<>();
     private int attempt;
+    private boolean hasReportedLevel;
 
     ClusterDiscovery(
             Loop loop,
@@ -62,7 +68,13 @@ final class ClusterDiscovery {
             return;
         }
         if (response != null && response.errorCode() == Errors.NONE.code()) {
-            followed.advanceTo(response.image());
+            MetadataImage image = response.image();
+            if (image.rulesLevel() >= RulesLevels.SUPPORTED.min()) {
+                followed.advanceTo(image);
+            } else if (!image.clusterId().isEmpty()) {
+                awaitRaise(image);
+                return;
+            }
         }
         if (followed.current().clusterId().isEmpty()) {
             // A controller that started together with this node takes a little longer to be ready.
@@ -77,5 +89,14 @@ final class ClusterDiscovery {
         } else {
             discovered.complete(followed.current().clusterId());
         }
+    }
+
+    /** No other code of a broker or gateway sees a lower level, or needs to check for one. */
+    private void awaitRaise(MetadataImage image) {
+        if (!hasReportedLevel) {
+            hasReportedLevel = true;
+            LOG.warn("this node is waiting, because {}", RulesLevels.describeTooLow(image));
+        }
+        loop.schedule(RAISE_RETRY_MS, this::attempt);
     }
 }

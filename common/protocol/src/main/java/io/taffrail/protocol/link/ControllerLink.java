@@ -75,7 +75,7 @@ public final class ControllerLink implements AutoCloseable {
     private BooleanSupplier wantsFence = () -> false;
     private Runnable onUnfenced = () -> {};
     private final Map<String, String> settings = new TreeMap<>();
-    private int declared;
+
     private int attempt;
     private final RetryNotices notices = new RetryNotices();
     private volatile Phase phase = Phase.UNREGISTERED;
@@ -95,7 +95,7 @@ public final class ControllerLink implements AutoCloseable {
     }
 
     /**
-     * Discovers the cluster without joining it.
+     * Discovers the cluster without joining it, and waits until it has a supported level.
      *
      * @return completes on the link's loop with the cluster id
      */
@@ -149,26 +149,9 @@ public final class ControllerLink implements AutoCloseable {
     /** Makes a broker's static settings part of its registration. Call before {@link #register}. */
     public void declare(Map<String, String> properties) {
         if (PassiveMode.isIn(properties)) {
-            declarePassive();
+            loop.execute(() -> settings.put(PassiveMode.SETTING, "true"));
         }
         loop.execute(() -> settings.putAll(ClusterSettings.declaredIn(properties)));
-    }
-
-    /** Controllers of a lower level would ignore it, and the cluster would start to deliver. */
-    private void declarePassive() {
-        short level = image().featureLevel(RulesLevels.FEATURE);
-        if (level < RulesLevels.PASSIVE_MODE) {
-            String why =
-                    "%s requires %s level %d, but the cluster is at level %d: start without it and without a route to the webhooks' URLs, and run `taffrail cluster finalize-upgrade`"
-                            .formatted(
-                                    PassiveMode.SETTING,
-                                    RulesLevels.FEATURE,
-                                    RulesLevels.PASSIVE_MODE,
-                                    level);
-            failFatally(why);
-            throw new IllegalStateException(why);
-        }
-        loop.execute(() -> settings.put(PassiveMode.SETTING, "true"));
     }
 
     /** Declares where this gateway publishes alerts. Call before {@link #register}. */
@@ -185,11 +168,6 @@ public final class ControllerLink implements AutoCloseable {
     /** Declares that a log directory ignores letter case. Call before {@link #register}. */
     public void declareIgnoredCase() {
         loop.execute(() -> settings.put(LetterCase.IGNORED, "true"));
-    }
-
-    /** How many of the settings the controllers record at the current rules level. */
-    private int declarable() {
-        return DeclaredSettings.recorded(settings, image()).size();
     }
 
     /**
@@ -384,10 +362,9 @@ public final class ControllerLink implements AutoCloseable {
         var request =
                 RegistrationMessages.request(
                         config, image().clusterId(), logDirectories, nodeEpoch);
-        declared = declarable();
+
         if (!settings.isEmpty()) {
-            // Sent even below the required rules level, which may have risen since. Older
-            // controllers ignore it.
+
             DeclaredSettings.write(request, settings);
         }
         client.send(
@@ -512,8 +489,10 @@ public final class ControllerLink implements AutoCloseable {
             onUnfenced.run();
             ready.complete(null);
         }
-        if (declarable() != declared && !isLeaving) {
-            // The rules level has changed. A repeated registration keeps its epoch.
+        if (image().rulesLevel() > 0
+                && !RulesLevels.SUPPORTED.includes(image().rulesLevel())
+                && !isLeaving) {
+            // The level has changed under this node. The controller rejects it, and then fences it.
             register();
             return;
         }

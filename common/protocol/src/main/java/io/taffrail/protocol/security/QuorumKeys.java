@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
@@ -100,14 +99,7 @@ public final class QuorumKeys {
     }
 
     public TrustManager trusted() {
-        return trusted(() -> true);
-    }
-
-    /**
-     * @param requiresSecret false while clients may run a release that does not prove the secret
-     */
-    public TrustManager trusted(BooleanSupplier requiresSecret) {
-        return new OtherControllers(requiresSecret);
+        return new OtherControllers();
     }
 
     private synchronized Opened open() {
@@ -221,19 +213,13 @@ public final class QuorumKeys {
 
     private final class OtherControllers extends X509ExtendedTrustManager {
 
-        private final BooleanSupplier requiresSecret;
-
-        OtherControllers(BooleanSupplier requiresSecret) {
-            this.requiresSecret = requiresSecret;
-        }
-
         private void checkClient(X509Certificate[] presented, Check usual)
                 throws CertificateException {
             logged(
                     "the quorum connection from " + Certificates.name(presented[0]),
                     trusted -> {
                         // During a transition, the peers may have another secret or none.
-                        if (secret != null && !isTransition && requiresSecret.getAsBoolean()) {
+                        if (secret != null && !isTransition) {
                             var _ = SecretProof.verify(presented, secret);
                         }
                         try {

@@ -45,11 +45,11 @@ public final class ApiVersionsHandler implements ApiHandler {
 
         /**
          * The rules levels that this build supports, and the cluster's current level. Kafka's
-         * transaction.version, share.version and streams.version are derived from it.
+         * transaction.version, share.version and streams.version are constant.
          */
         public static Features of(MetadataImage image) {
             RulesLevels supported = RulesLevels.SUPPORTED;
-            short level = image.featureLevel(RulesLevels.FEATURE);
+            short level = image.rulesLevel();
             return new Features(
                     image.appliedIndex(),
                     List.of(
@@ -58,17 +58,9 @@ public final class ApiVersionsHandler implements ApiHandler {
                                     TRANSACTION_VERSION,
                                     (short) 0,
                                     TRANSACTION_VERSION_2,
-                                    level >= RulesLevels.TRANSACTIONS ? TRANSACTION_VERSION_2 : 0),
-                            new Level(
-                                    SHARE_VERSION,
-                                    (short) 0,
-                                    (short) 1,
-                                    (short) (level >= RulesLevels.QUEUES ? 1 : 0)),
-                            new Level(
-                                    STREAMS_VERSION,
-                                    (short) 0,
-                                    (short) 1,
-                                    (short) (level >= RulesLevels.STREAMS_GROUPS ? 1 : 0))));
+                                    TRANSACTION_VERSION_2),
+                            new Level(SHARE_VERSION, (short) 0, (short) 1, (short) 1),
+                            new Level(STREAMS_VERSION, (short) 0, (short) 1, (short) 1)));
         }
     }
 

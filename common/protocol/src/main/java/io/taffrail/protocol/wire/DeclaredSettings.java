@@ -8,8 +8,6 @@ import io.taffrail.kernel.config.LetterCase;
 import io.taffrail.kernel.config.PassiveMode;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.TierConfigs;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,21 +52,5 @@ public final class DeclaredSettings {
             declared.compute(name, (_, _) -> given.get(name));
         }
         return declared;
-    }
-
-    /** The settings that the controllers record at the image's rules level. */
-    public static Map<String, String> recorded(Map<String, String> settings, MetadataImage image) {
-        var recorded = new TreeMap<>(settings);
-        recorded.keySet().removeIf(name -> image.featureLevel(RulesLevels.FEATURE) < levelOf(name));
-        return recorded;
-    }
-
-    private static short levelOf(String name) {
-        return switch (name) {
-            case TierConfigs.URL -> RulesLevels.TIER_RULES;
-            case LetterCase.IGNORED -> RulesLevels.LETTER_CASE;
-            case PassiveMode.SETTING, AlertConfigs.DECLARED_TOPIC -> RulesLevels.PASSIVE_MODE;
-            default -> RulesLevels.CLUSTER_SETTINGS;
-        };
     }
 }

@@ -54,7 +54,7 @@ public record QueueCommand(
          * has been imported.
          */
         IMPORT,
-        /** Rejects the unfinished record at the item's offset, even if locked. From level 10. */
+        /** Rejects the unfinished record at the item's offset, even if locked. */
         SKIP
     }
 

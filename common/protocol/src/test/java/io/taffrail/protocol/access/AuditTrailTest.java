@@ -5,9 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.metadata.MetadataEvent;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -43,16 +40,11 @@ class AuditTrailTest {
 
     @Test
     void entriesReachTheControllerInOrderAfterAnOutage() {
-        MetadataImage image =
-                MetadataImage.EMPTY.evolve(
-                        new MetadataEvent.FeatureLevelChanged(
-                                RulesLevels.FEATURE, RulesLevels.ACCOUNTS),
-                        1);
+
         List<String> stored = new CopyOnWriteArrayList<>();
         var attempts = new AtomicInteger();
         var trail =
                 new AuditTrail(
-                        () -> image,
                         (_, audit) ->
                                 attempts.incrementAndGet() <= 5
                                         ? CompletableFuture.failedFuture(

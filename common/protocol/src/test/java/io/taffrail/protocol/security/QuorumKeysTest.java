@@ -8,7 +8,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,29 +120,6 @@ class QuorumKeysTest {
 
         assertRejected(
                 asClient(keys(user, secret, List.of())), "matches none of the controller hosts");
-    }
-
-    /** Earlier releases use only the JDK's check. */
-    @Test
-    void earlierReleasesAndThisOneAcceptEachOtherBelowLevel9() throws CertificateException {
-        Path both =
-                authority.issued(
-                        "both",
-                        Authority.SEC1,
-                        "extendedKeyUsage=serverAuth,clientAuth subjectAltName=DNS:c2.example.org");
-        X509Certificate[] plain = asClient(keys(both, null, HOSTS));
-        assertThat(plain)
-                .extracting(Certificates::name)
-                .containsExactly("CN=both", "CN=intermediate");
-        ((X509TrustManager) controller.trusted(() -> false)).checkClientTrusted(plain, "EC");
-        Certificates.trust(controller.keys().stores().trusted())
-                .checkClientTrusted(asClient(keys(both, secret, HOSTS)), "EC");
-
-        var withoutTrustStore =
-                Map.of("ssl.keystore.type", "PEM", "ssl.keystore.location", own.toString());
-        var shared = new QuorumKeys(withoutTrustStore, secret, () -> HOSTS, HOSTS, false);
-        Certificates.trust(shared.keys().stores().trusted())
-                .checkClientTrusted(asClient(shared), "EC");
     }
 
     private QuorumKeys keys(Path file, NodeSecret nodeSecret, List<String> knownHosts) {

@@ -163,12 +163,9 @@ public class GatewayWebConfiguration {
             ClusterMetadata metadata, AuthorizedClients ports) {
         var accounts = new Accounts(metadata, ports);
         var trail =
-                new AuditTrail(
-                        metadata::image,
-                        (caller, audit) ->
-                                accounts.change(caller, audit)
-                                        .thenApply(response ->
-                                                response instanceof CallResult.Success<?>));
+                new AuditTrail((caller, audit) ->
+                        accounts.change(caller, audit)
+                                .thenApply(response -> response instanceof CallResult.Success<?>));
         var registration = new FilterRegistrationBean<>(new RouteFilter(trail));
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 6);
         return registration;

@@ -232,7 +232,7 @@ public final class CompactionSimulation {
         }
         return dirty == null
                 ? null
-                : log.compactions().begin(dirty, mayDropTombstones, true, limits, nowMs);
+                : log.compactions().begin(dirty, mayDropTombstones, limits, nowMs);
     }
 
     /**
@@ -411,7 +411,7 @@ public final class CompactionSimulation {
         DirtyPart dirty = log.compactions().due(stableOffset(), nowMs);
         while (dirty != null) {
             var limits = new CompactionLimits(1 << 16, 0.9, IO_BYTES);
-            LogCompaction compaction = log.compactions().begin(dirty, true, true, limits, nowMs);
+            LogCompaction compaction = log.compactions().begin(dirty, true, limits, nowMs);
             while (go(compaction)) {
                 // Each step processes another part of the log.
             }

@@ -144,7 +144,7 @@ class KafkaToolsTest {
         ok(described);
         assertThat(described.output())
                 .containsPattern(
-                        "taffrail.rules\\s+SupportedMinVersion: 1\\s+SupportedMaxVersion: (\\d+)\\s+FinalizedVersionLevel: \\1")
+                        "taffrail.rules\\s+SupportedMinVersion: 11\\s+SupportedMaxVersion: (\\d+)\\s+FinalizedVersionLevel: \\1")
                 .containsPattern(
                         "streams.version\\s+SupportedMinVersion: 0\\s+SupportedMaxVersion: 1\\s+FinalizedVersionLevel: 1")
                 .containsPattern(

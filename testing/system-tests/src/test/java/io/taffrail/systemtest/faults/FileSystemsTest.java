@@ -5,11 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FeatureUpdate;
-import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,28 +53,6 @@ class FileSystemsTest {
         node.succeed("taffrail topic delete orders --yes -b $BROKERS");
         node.post("Orders", 3);
         assertThat(node.values("Orders")).isEqualTo("[3]");
-    }
-
-    @Test
-    void aBrokerProtectsTheOlderLogBeforeTheUpgradeIsFinalized() throws Exception {
-        node.mount("data", "mkfs.exfat mount.exfat-fuse", EXFAT);
-        node.process.start();
-        try (Admin admin =
-                Admin.create(Map.of("bootstrap.servers", node.process.bootstrapServers()))) {
-            var level = new FeatureUpdate((short) 9, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
-            admin.updateFeatures(Map.of("taffrail.rules", level), new UpdateFeaturesOptions())
-                    .all()
-                    .get();
-        }
-        node.post("orders", 1);
-
-        assertThat(node.post("Orders", 9)).contains("collides with topic 'orders'");
-        node.process.kill();
-        node.process.start();
-        node.succeed("taffrail topic delete Orders --yes -b $BROKERS");
-        node.post("orders", 2);
-
-        assertThat(node.values("orders")).isEqualTo("[1,2]");
     }
 
     @Test

@@ -89,6 +89,26 @@ class DocumentationLinksTest {
     }
 
     @Test
+    void onlyTheUpgradeGuideNamesAFeatureLevelOrAnEarlierRelease() throws IOException {
+        var history =
+                Pattern.compile(
+                        "(?i)\\blevels? \\d|(?<![\\d.])0\\.[1-4]\\.0(?![\\d.]\\d|/)|earlier releases?");
+        List<String> found = new ArrayList<>();
+        for (Path page : pages().toList()) {
+            boolean isForUsers =
+                    page.startsWith(DOCS.resolve("guides"))
+                            || page.startsWith(DOCS.resolve("reference"));
+            if (isForUsers && !page.endsWith("upgrade.md")) {
+                history.matcher(Files.readString(page))
+                        .results()
+                        .forEach(each -> found.add(DOCS.relativize(page) + ": " + each.group()));
+            }
+        }
+
+        assertThat(found).isEmpty();
+    }
+
+    @Test
     void theIndexesListEveryPage() {
         List<Path> listed =
                 Stream.of("README.md", "internals/README.md", "decisions/README.md")
