@@ -196,12 +196,6 @@ describe("the live connection", () => {
     expect(connection.status().isLost).toBe(true);
   });
 
-  it("is not lost between the beats of an older server", () => {
-    subscribed();
-    server.socket.tells({ type: "beat", timeMs: 1 });
-    server.pass(5_000);
-    expect(connection.status().isLost).toBe(false);
-  });
 
   it("is lost soon after the socket has closed, unless another one is there by then", () => {
     subscribed();

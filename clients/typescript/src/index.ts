@@ -69,8 +69,6 @@ export class Taffrail {
     options: ProduceOptions = {},
   ): Promise<ScheduledRecord> {
     const [result] = await this.#producer.produce(topic, [delayed(record, delivery)], options);
-    if (!result || !("deliver_at" in result))
-      throw new TaffrailError("the gateway has appended the record at once: upgrade it");
     return result as unknown as ScheduledRecord;
   }
 

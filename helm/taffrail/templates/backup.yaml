@@ -1,7 +1,4 @@
 {{- if (default dict .Values.backup).enabled }}
-{{- if not (hasKey .Values.backup "options") }}
-{{- fail "the defaults of backup are missing, because the release is older: use --reset-then-reuse-values instead of --reuse-values" }}
-{{- end }}
 {{- $backup := .Values.backup }}
 {{- $target := required "backup.target is empty: specify s3://BUCKET/PREFIX, or file:///backups with backup.volume" $backup.target }}
 {{- if and (hasPrefix "file:" $target) (not $backup.volume) }}

@@ -1,7 +1,4 @@
 {{- if (default dict .Values.mirror).enabled }}
-{{- if not (hasKey .Values.mirror "options") }}
-{{- fail "the defaults of mirror are missing, because the release is older: use --reset-then-reuse-values instead of --reuse-values" }}
-{{- end }}
 {{- $mirror := .Values.mirror }}
 {{- $pod := list . "mirror" $mirror }}
 {{- $args := list "mirror" "run" "--source" (required "mirror.source is empty: specify the source cluster as HOST:PORT" $mirror.source) }}

@@ -30,8 +30,8 @@ export interface InboundResult {
 
 export interface InboundResults {
   results: InboundResult[];
-  /** By outcome, since each gateway started. Gateways of 0.3.0 omit it. */
-  counts?: Record<string, number>;
+  /** By outcome, since each gateway started. */
+  counts: Record<string, number>;
   silent_gateways: number[];
 }
 

@@ -1,6 +1,6 @@
 // Destructive requests are previewed with a dry run, and then applied with its plan id (docs/reference/admin-api.md).
 import type { Change } from "./change";
-import { getJson, send } from "./http";
+import { send } from "./http";
 import type { Problem } from "./types";
 
 export interface Effect {
@@ -29,15 +29,11 @@ export interface PartitionTarget {
 
 export const PLAN_CHANGED = 40_901;
 
-/** Earlier releases ignore `dry_run` and apply the request. They also return 404 for this alias. */
-const LOCAL = "/v3/clusters/local";
-const CLUSTER = /^\/v3\/clusters\/[^/]+/;
 
 const withParameter = (path: string, parameter: string) => `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
 
-export async function dryRun<P extends Planned>({ method, path, body }: Change): Promise<P> {
-  if (!CLUSTER.test(path)) await getJson(LOCAL);
-  return send<P>(method, withParameter(path.replace(CLUSTER, LOCAL), "dry_run=true"), body);
+export function dryRun<P extends Planned>({ method, path, body }: Change): Promise<P> {
+  return send<P>(method, withParameter(path, "dry_run=true"), body);
 }
 
 /** The request that applies exactly this plan, or fails because its target has changed. */

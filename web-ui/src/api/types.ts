@@ -9,11 +9,11 @@ export type Level = "ok" | "warn" | "bad";
 
 export interface Health {
   level: Level;
-  /** How many of the sentences describe a problem. Omitted by older gateways. */
-  problems?: number;
+  /** How many of the sentences describe a problem. */
+  problems: number;
   sentences: string[];
-  /** The problems, the most severe first. Omitted by older gateways. */
-  details?: HealthProblem[];
+  /** The problems, the most severe first. */
+  details: HealthProblem[];
 }
 
 export type ProblemPage =
@@ -41,8 +41,8 @@ export interface HealthProblem {
   /** The relevant page, and the name of the resource that it shows. */
   page: ProblemPage;
   name: Maybe<string>;
-  /** As in an alert record. Gateways of 0.3.0 omit it. */
-  type?: string;
+  /** As in an alert record. */
+  type: string;
 }
 
 export interface Counts {
@@ -73,8 +73,8 @@ export interface WorstLag {
   partition: number;
   records: string;
   seconds: Maybe<number>;
-  /** The group's member count. Omitted by older gateways. */
-  members?: number;
+  /** The group's member count. */
+  members: number;
   mirrored?: boolean;
 }
 
@@ -283,8 +283,8 @@ export interface TopicDetail extends Topic {
   groups: Record<string, { state: string; lagRecords: Maybe<string>; lagSeconds: number | null }>;
   /** False if `groups` may lack some, because they were not measured. */
   groupsComplete?: boolean;
-  /** The operations that the user may perform on it. Omitted by older gateways. */
-  allowed?: string[];
+  /** The operations that the user may perform on it. */
+  allowed: string[];
   /** The groups for which retention waits, if the topic names any. */
   hold?: Maybe<{ maxMs: number; holders: Holder[] }>;
 }

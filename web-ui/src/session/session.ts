@@ -31,8 +31,8 @@ export interface Session {
   onCluster: Operation[];
   createsTopics: boolean;
   clusterId: Maybe<string>;
-  /** Whether the gateway is configured with Kafka Connect workers. An older gateway omits it. */
-  hasConnect?: boolean;
+  /** Whether the gateway is configured with Kafka Connect workers. */
+  hasConnect: boolean;
   /** Whether ACLs apply to the user, so that lists may omit resources. */
   isRestricted?: boolean;
 }

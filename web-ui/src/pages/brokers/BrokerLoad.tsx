@@ -44,7 +44,7 @@ export function BrokerLoad({ id, series }: { id: string; series: Live<Series> })
   const { jvm } = detail.data;
   const requests = detail.data.requests?.toSorted((left, right) => rank(left) - rank(right));
   const notMeasured = (
-    <Empty title="Not measured">The broker is not responding, has just started, or runs an older release.</Empty>
+    <Empty title="Not measured">The broker is not responding, or has just started.</Empty>
   );
   const chart = (name: string, label: string, format: (value: number) => string, height: number) =>
     series.data === undefined ? (

@@ -33,10 +33,9 @@ const NAMES = "records_in,bytes_in,bytes_out,worst_lag_seconds";
 const EVENTS = { limit: 200 };
 
 /** The heading of the page, with the number of problems. */
-function verdict({ level, problems, details }: Health): string {
+function verdict({ level, details }: Health): string {
   if (level === "ok") return "Cluster is healthy";
-  const howMany = details?.length ?? problems;
-  return `${level === "bad" ? "Critical" : "Needs attention"}${howMany === undefined ? "" : `: ${plural(howMany, "problem")}`}`;
+  return `${level === "bad" ? "Critical" : "Needs attention"}: ${plural(details.length, "problem")}`;
 }
 
 export function Overview() {
@@ -51,7 +50,7 @@ export function Overview() {
   const { health, counts, quorum, rates, worstLags, events, alertTopic, lastBackupMs, timeMs } = overview.data;
   const values = (name: string) => series.data?.series[name] ?? [];
   const isEmpty = counts.topics === 0;
-  const problems = health.details ?? [];
+  const problems = health.details;
   // Only an active controller notices that a replica has failed.
   const measured = (value: number) => (quorum.leader == null && value === 0 ? null : value);
 

@@ -293,10 +293,6 @@ paths:
       tags: [records]
       summary: Append over a WebSocket
       description: Each text frame is one record's value.
-      parameters:
-      - {name: from, in: query, deprecated: true, description: Has no effect on this route., schema: {type: string}}
-      - {name: format, in: query, deprecated: true, description: Has no effect on this route., schema: {type: string}}
-      - {name: isolation, in: query, deprecated: true, description: Has no effect on this route., schema: {type: string}}
       responses:
         '101': {description: The connection is now a WebSocket.}
         '404': {description: No such topic or partition.}

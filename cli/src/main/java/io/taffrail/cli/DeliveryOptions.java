@@ -16,9 +16,6 @@ import tools.jackson.databind.JsonNode;
 /** The options of {@code produce} that deliver its records later. */
 final class DeliveryOptions {
 
-    private static final String FEATURE = "taffrail.rules";
-    private static final int LEVEL = 9;
-
     @Option(
             names = "--deliver-after",
             paramLabel = "DURATION",
@@ -65,19 +62,6 @@ final class DeliveryOptions {
             fields.put("deliver_id", id);
         }
         return fields;
-    }
-
-    /** An earlier gateway would ignore the fields, and append the records at once. */
-    static void requireSupport(Admin admin) {
-        var rules =
-                Futures.get(admin.describeFeatures().featureMetadata())
-                        .finalizedFeatures()
-                        .get(FEATURE);
-        if (rules == null || rules.maxVersionLevel() < LEVEL) {
-            throw new CommandFailure(
-                    "Delayed delivery requires Taffrail with %s level %d. Upgrade all nodes, and run `taffrail cluster finalize-upgrade`."
-                            .formatted(FEATURE, LEVEL));
-        }
     }
 
     /** Prints the gateway's result for a scheduled record. */

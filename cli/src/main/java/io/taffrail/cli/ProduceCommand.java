@@ -155,9 +155,6 @@ final class ProduceCommand implements Callable<Integer> {
         try (Admin admin = cluster.admin()) {
             target = ProduceTarget.of(admin, topic, dryRun);
             isCompacted = target.isCompacted();
-            if (delivery != null) {
-                DeliveryOptions.requireSupport(admin);
-            }
             if (!isAsStored
                     && !isRecords
                     && (cluster.isGatewayNamed()

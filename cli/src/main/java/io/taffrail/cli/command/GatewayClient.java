@@ -37,8 +37,6 @@ public final class GatewayClient {
     /** The error code for an unknown path. The registry's own error codes have more digits. */
     private static final int PATH_UNKNOWN = 404;
 
-    private static final String LOCAL = "/v3/clusters/local";
-
     /** For a file with thousands of changes. */
     private static final Duration FILE_TIMEOUT = Duration.ofMinutes(5);
 
@@ -175,27 +173,9 @@ public final class GatewayClient {
     public JsonNode send(DryRunOptions planned, String method, String path, @Nullable Object body)
             throws InterruptedException {
         String query = planned.query();
-        if (query.isEmpty() && !planned.isInteractive()) {
-            return send(method, path.startsWith("/") ? path : clusterPath() + "/" + path, body);
-        }
-        // Gateways without the alias also ignore dry_run, and would apply the request.
-        HttpRequest probe = request(LOCAL).GET().build();
-        HttpResponse<String> probed = exchange(probe);
-        if (probed.statusCode() >= 500) {
-            throw rejection(probe, probed.statusCode(), probed.body());
-        }
-        if (probed.statusCode() == 404) {
-            throw new CommandFailure(
-                    "The gateway at "
-                            + url()
-                            + " does not support --dry-run and --plan-id. Upgrade it first."
-                            + (planned.isInteractive()
-                                    ? " To delete without seeing the plan, add --yes."
-                                    : ""));
-        }
-        String prefix =
-                (path.startsWith("/") ? path : LOCAL + "/" + path)
-                        + (path.contains("?") ? "&" : "?");
+        String target = path.startsWith("/") ? path : clusterPath() + "/" + path;
+if (query.isEmpty() && !planned.isInteractive()) { return send(method, target, body); }
+String prefix = target + (path.contains("?") ? "&" : "?");
         if (planned.isInteractive()) {
             JsonNode plan = send(method, prefix + "dry_run=true", body);
             planned.ask(

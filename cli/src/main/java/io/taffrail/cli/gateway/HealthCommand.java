@@ -66,7 +66,7 @@ public final class HealthCommand implements Callable<Integer> {
         return isHealthy ? 0 : 1;
     }
 
-    /** Null if the gateway runs an earlier release, or cannot determine it. */
+    /** Null if the gateway cannot determine it. */
     private @Nullable JsonNode faultTolerance() throws InterruptedException {
         try {
             return gateway.get("/v3/clusters/local/fault-tolerance");

@@ -89,7 +89,7 @@ public final class LossCommand {
         return 0;
     }
 
-    /** Empty if the reports are unknown, as for an Apache Kafka cluster or an earlier release. */
+    /** Empty if the reports are unknown, as for an Apache Kafka cluster. */
     public static Optional<List<JsonNode>> ofGroup(TargetCluster cluster, String group)
             throws InterruptedException {
         try {

@@ -190,11 +190,10 @@ public final class QueueAdminCommand {
         if (limit < 1) {
             throw new CommandFailure("--limit is " + limit + ". Use at least 1.");
         }
-        Map<String, Object> request = new LinkedHashMap<>();
-        // Earlier gateways have neither field.
-        if (target.describe().has("has_dead_letter_topic")) {
-            request.put("list_deleted", true);
-        }
+        // Reports a misspelled name as such.
+var _ = target.describe();
+Map<String, Object> request = new LinkedHashMap<>();
+request.put("list_deleted", true);
         Map<String, Integer> totals = new LinkedHashMap<>();
         List<JsonNode> deleted = new ArrayList<>();
         int left = limit;

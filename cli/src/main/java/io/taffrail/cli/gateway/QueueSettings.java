@@ -36,7 +36,7 @@ final class QueueSettings {
         return !keepsUnread && configs().isEmpty();
     }
 
-    /** The fields of the request. Earlier releases reject {@code keep_unread}. */
+    /** The fields of the request. */
     Map<String, Object> body() {
         return keepsUnread
                 ? Map.of("configs", configs(), "keep_unread", true)

@@ -55,18 +55,6 @@ sealed interface CoordinatorLookup {
 
     private static CoordinatorLookup ofTransaction(
             MetadataImage image, String transactionalId, String listener) {
-        short level = image.featureLevel(RulesLevels.FEATURE);
-        if (level < RulesLevels.TRANSACTIONS) {
-            return unsupported(
-                    ("transactions require %s level %d, but the cluster is at level %d: upgrade all nodes to this"
-                                    + " version, then run kafka-features upgrade --feature %s=%d")
-                            .formatted(
-                                    RulesLevels.FEATURE,
-                                    RulesLevels.TRANSACTIONS,
-                                    level,
-                                    RulesLevels.FEATURE,
-                                    RulesLevels.TRANSACTIONS));
-        }
         if (transactionalId.isEmpty()) {
             return new NotFound(
                     new Rejection(

@@ -31,7 +31,6 @@ public final class FindCoordinatorHandler implements ApiHandler {
     private static final ApiRange RANGE = ApiRange.of(ApiKeys.FIND_COORDINATOR, 0, 6);
     private static final int FIRST_BATCHED_VERSION = 4;
     private static final int FIRST_VERSION_WITH_MESSAGE = 1;
-    private static final int FIRST_FLEXIBLE_VERSION = 3;
 
     private final Supplier<MetadataImage> images;
     private final TopicCreation creation;
@@ -68,12 +67,11 @@ public final class FindCoordinatorHandler implements ApiHandler {
     }
 
     /** The state topic of that type of coordinator; null if the type is not available. */
-    private @Nullable String topicOf(byte kind) {
-        short level = images.get().featureLevel(RulesLevels.FEATURE);
+    private static @Nullable String topicOf(byte kind) {
         return switch (kind) {
             case CoordinatorPartitioner.GROUP -> CoordinatedTopics.CONSUMER_OFFSETS;
             case CoordinatorPartitioner.TRANSACTION ->
-                    level < RulesLevels.TRANSACTIONS ? null : CoordinatedTopics.TRANSACTION_STATE;
+                     CoordinatedTopics.TRANSACTION_STATE;
             default -> null;
         };
     }
@@ -127,7 +125,7 @@ public final class FindCoordinatorHandler implements ApiHandler {
                             .setHost(found.endpoint().host())
                             .setPort(found.endpoint().port());
             case CoordinatorLookup.NotFound notFound ->
-                    response.setErrorCode(codeOf(version, kind, notFound.rejection()))
+                    response.setErrorCode(ErrorTable.code(notFound.rejection().reason()))
                             .setErrorMessage(notFound.rejection().message())
                             .setNodeId(-1)
                             .setHost("")
@@ -140,18 +138,5 @@ public final class FindCoordinatorHandler implements ApiHandler {
         return version >= FIRST_VERSION_WITH_MESSAGE && version < FIRST_BATCHED_VERSION
                 ? Errors.NONE.message()
                 : "";
-    }
-
-    /**
-     * librdkafka retries the lookup of a transaction coordinator on every error except an
-     * authorization failure. It uses the non-flexible versions, and shows the error message.
-     */
-    private static short codeOf(short version, byte kind, Rejection why) {
-        boolean isPermanent = why.reason() == ErrorCode.UNSUPPORTED_VERSION;
-        return isPermanent
-                        && kind == CoordinatorPartitioner.TRANSACTION
-                        && version < FIRST_FLEXIBLE_VERSION
-                ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()
-                : ErrorTable.code(why.reason());
     }
 }

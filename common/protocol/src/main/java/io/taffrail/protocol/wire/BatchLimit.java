@@ -40,11 +40,9 @@ public record BatchLimit(long roomBytes, long bytesMax) {
     }
 
     /** Call it last, because a request's tags must ascend. */
-    public void addTo(Message request, MetadataImage cluster) {
-        if (cluster.featureLevel(RulesLevels.FEATURE) >= RulesLevels.BATCH_LIMITS) {
+    public void addTo(Message request) {
             var value = ByteBuffer.allocate(FIELD_BYTES).putLong(roomBytes).putLong(bytesMax);
             request.unknownTaggedFields().add(new RawTaggedField(TAG, value.array()));
-        }
     }
 
     public static BatchLimit of(Message request) {

@@ -8,8 +8,7 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 /**
  * A Taffrail tagged field for DeleteTopics, AlterPartitionReassignments and ElectLeaders, which
  * Kafka defines without a validate-only flag: the controller decides the request and discards the
- * result. An older controller would ignore the tag and apply the request, so it may be sent only
- * from {@link RulesLevels#VALIDATE_ONLY} on.
+ * result.
  */
 public final class ValidateOnly {
 
@@ -17,10 +16,6 @@ public final class ValidateOnly {
     private static final int TAG = 10_000;
 
     private ValidateOnly() {}
-
-    public static boolean isSupported(MetadataImage image) {
-        return image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.VALIDATE_ONLY;
-    }
 
     public static <M extends Message> M in(M request, boolean validateOnly) {
         if (validateOnly) {

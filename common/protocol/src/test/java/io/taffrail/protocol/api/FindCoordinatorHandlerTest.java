@@ -82,25 +82,6 @@ class FindCoordinatorHandlerTest {
     }
 
     @Test
-    void transactionsRequireTheirFeatureLevel() {
-        FindCoordinatorResponseData response =
-                ask(ONE_KEY, CoordinatorPartitioner.TRANSACTION, "x");
-
-        assertThat(Errors.forCode(response.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
-        assertThat(response.errorMessage()).contains("kafka-features upgrade");
-    }
-
-    @Test
-    void librdkafkaGetsAFatalErrorForAnUnsupportedTransactionCoordinator() {
-        FindCoordinatorResponseData response =
-                ask((short) 2, CoordinatorPartitioner.TRANSACTION, "x");
-
-        assertThat(Errors.forCode(response.errorCode()))
-                .isEqualTo(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
-        assertThat(response.errorMessage()).contains("kafka-features upgrade");
-    }
-
-    @Test
     void successHasTheSameMessageAsInKafka() {
         assertThat(ask((short) 2, CoordinatorPartitioner.GROUP, "a").errorMessage())
                 .isEqualTo("NONE");

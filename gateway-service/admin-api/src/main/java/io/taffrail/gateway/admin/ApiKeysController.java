@@ -110,15 +110,6 @@ public final class ApiKeysController {
             origin = origin.withSession("");
             endMs = expiresMs;
         }
-        if (!cluster.accounts().isSupported()) {
-            if (!label.isEmpty()
-                    || origin.kind() == Origin.Kind.API_KEY
-                    || !origin.groups().isEmpty()) {
-                throw Cluster.invalid(
-                        "Labels, and keys created with another key or with a token that has groups, require taffrail.rules level 6. Raise the level, or authenticate with a password.");
-            }
-            origin = Origin.NONE;
-        }
         return cluster.accounts().as(caller).createKey(user, endMs, label, origin);
     }
 

@@ -112,7 +112,6 @@ public final class MembersController {
             throw Cluster.invalid(
                     "This node does not accept other nodes. Restart it with `taffrail up --cluster`. In a cluster of separate services, use `taffrail controller add`.");
         }
-        Rebalances.requireLevel(image);
         cluster.require(Operation.ALTER_CONFIGS, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
         Quorum quorum = cluster.await(cluster.operations().describeQuorum());
         Voter first = quorum.voters().getFirst();

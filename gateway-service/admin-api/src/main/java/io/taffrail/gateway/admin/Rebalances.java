@@ -91,20 +91,9 @@ record Rebalances(
         return !isInProgress(image) || waitingFor(image).stream().anyMatch(leaving::contains);
     }
 
-    static void requireLevel(MetadataImage image) {
-        int level = image.featureLevel(RulesLevels.FEATURE);
-        if (level < RulesLevels.RESIZING) {
-            throw Cluster.rejected(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "This operation requires %s level %d, but the cluster is at level %d. Run `taffrail cluster finalize-upgrade` first."
-                            .formatted(RulesLevels.FEATURE, RulesLevels.RESIZING, level));
-        }
-    }
-
     RebalanceDraft draft(
             RebalanceRequest request, Set<Integer> leaving, RebalanceDraft.Scope scope) {
         MetadataImage image = metadata.image();
-        requireLevel(image);
         if (!mayPlan(image, leaving)) {
             throw Cluster.rejected(
                     ErrorCode.REASSIGNMENT_IN_PROGRESS,

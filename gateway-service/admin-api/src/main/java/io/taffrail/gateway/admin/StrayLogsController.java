@@ -206,12 +206,6 @@ public final class StrayLogsController {
     /** Returns the partition count of the topic if it is new, otherwise 0. */
     private int prepareTopic(AdoptionPlan plan, List<StrayLog> strays, boolean dryRun) {
         MetadataImage image = cluster.image();
-        int level = image.featureLevel(RulesLevels.FEATURE);
-        if (level < RulesLevels.REPLICA_REPORTS) {
-            throw Cluster.invalid(
-                    "Adopting a log requires %s %d, and the level is %d. Raise the level first."
-                            .formatted(RulesLevels.FEATURE, RulesLevels.REPLICA_REPORTS, level));
-        }
         TopicImage existing = image.topic(plan.topic());
         if (existing != null) {
             plan.check(existing, filled(existing));

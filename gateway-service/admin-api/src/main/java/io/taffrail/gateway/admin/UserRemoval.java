@@ -120,21 +120,4 @@ record UserRemoval(
                                 .map(each -> Effect.note("This stops the " + each + "."))
                                 .toList());
     }
-
-    /**
-     * The separate deletions for rules levels below 6, where the controller cannot do them in one
-     * step. The password is deleted first.
-     */
-    List<Supplier<CompletableFuture<CallResult<Done>>>> steps(AccessAdmin admin) {
-        List<Supplier<CompletableFuture<CallResult<Done>>>> steps = new ArrayList<>();
-        if (hasPassword) {
-            steps.add(() -> admin.deletePassword(user));
-        }
-        keys.forEach(id -> steps.add(() -> admin.deleteKey(id)));
-        acls.forEach(acl ->
-                steps.add(() ->
-                        admin.removeAcls(AclFilter.of(acl))
-                                .thenApply(removed -> removed.map(_ -> Done.DONE))));
-        return steps;
-    }
 }

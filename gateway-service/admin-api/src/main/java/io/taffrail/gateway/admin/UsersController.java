@@ -134,7 +134,6 @@ public final class UsersController {
         PlanRequest.ofThread().confirm(() -> removal.plan(salts(user)));
         Accounts accounts = cluster.accounts();
         Caller caller = cluster.caller().caller();
-        if (accounts.isSupported()) {
             long deletedMs = access.account(user).deletedMs();
             cluster.execute(
                     accounts.change(
@@ -142,10 +141,6 @@ public final class UsersController {
                     image ->
                             image.access().account(user).deletedMs() != deletedMs
                                     && image.access().credentials(user).isEmpty());
-        } else {
-            removal.steps(accounts.as(caller)).forEach(step -> cluster.execute(step.get()));
-            cluster.awaitVisible(image -> image.access().credentials(user).isEmpty());
-        }
         return ResponseEntity.noContent().build();
     }
 

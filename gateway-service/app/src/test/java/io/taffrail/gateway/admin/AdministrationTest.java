@@ -429,14 +429,10 @@ class AdministrationTest {
 
     @Test
     void aValueThatTheControllerDoesNotStoreIsConfirmed() throws Exception {
-        short level = gateway.cluster().image().featureLevel(RulesLevels.FEATURE);
-        gateway.cluster()
-                .apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.PASSIVE_MODE));
         var response =
                 post(
                         CLUSTER + "/broker-configs:alter",
                         "{\"data\":[{\"name\":\"cluster.passive\",\"value\":\"false\"}]}");
-        gateway.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, level));
 
         assertThat(response.statusCode()).as(response.body()).isEqualTo(204);
     }

@@ -4,6 +4,7 @@ import static io.taffrail.gateway.app.SecuredGateway.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.Map;
 import io.taffrail.gateway.app.SecuredGateway;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
@@ -21,7 +22,7 @@ class InboundAccessTest {
 
     @BeforeAll
     static void start() {
-        secured = InboundProbe.startGateway();
+        secured = SecuredGateway.start(Map.of());
     }
 
     @AfterAll

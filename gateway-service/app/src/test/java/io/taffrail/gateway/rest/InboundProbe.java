@@ -19,14 +19,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** One inbound endpoint of a secured gateway, as its owner and its sender see it. */
 record InboundProbe(SecuredGateway secured, String topic, String path, String secret) {
 
-    static SecuredGateway startGateway() {
-        SecuredGateway secured = SecuredGateway.start(Map.of());
-        secured.gateway()
-                .cluster()
-                .apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.INBOUND));
-        return secured;
-    }
-
     /** In the settings, ' stands for ". */
     static InboundProbe create(SecuredGateway secured, String user, String topic, String settings)
             throws Exception {

@@ -29,9 +29,6 @@ class InboundSendersTest {
     @BeforeAll
     static void start() {
         secured = SecuredGateway.start(Map.of());
-        secured.gateway()
-                .cluster()
-                .apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.DELIVERY_NOTICES));
     }
 
     @AfterAll

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.Map;
 import io.taffrail.gateway.app.SecuredGateway;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
@@ -34,7 +35,7 @@ class InboundTest {
 
     @BeforeAll
     static void start() {
-        secured = InboundProbe.startGateway();
+        secured = SecuredGateway.start(Map.of());
     }
 
     @AfterAll

@@ -26,8 +26,6 @@ class KeyedFramesTest {
     @BeforeAll
     static void start() {
         gateway = MemoryGateway.start(Map.of());
-        gateway.cluster()
-                .apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.KEYED_MEMBERS));
         http = new HttpProbe(gateway);
     }
 

@@ -41,8 +41,6 @@ class ScheduleApiTest {
     @BeforeAll
     static void start() {
         gateway = MemoryGateway.start(Map.of());
-        gateway.cluster()
-                .apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SCHEDULES));
         http = new HttpProbe(gateway);
     }
 

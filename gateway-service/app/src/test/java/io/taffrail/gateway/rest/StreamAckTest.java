@@ -32,8 +32,6 @@ class StreamAckTest {
     @BeforeAll
     static void start() {
         gateway = MemoryGateway.start(Map.of("taffrail.gateway.node-id", "1000"));
-        gateway.cluster()
-                .apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.STREAM_RECEIPTS));
         http = new HttpProbe(gateway);
     }
 
@@ -131,7 +129,7 @@ class StreamAckTest {
 
     @Test
     @Tag("slow")
-    void anotherGatewayForwardsReceiptsButOpensNoStreamBelowItsLevel() throws Exception {
+    void anotherGatewayForwardsReceipts() throws Exception {
         fill("far", 1, 2);
         try (var other = MemoryGateway.start(Map.of("taffrail.gateway.node-id", "1001"));
                 var member = new Member("far", "")) {
@@ -140,8 +138,6 @@ class StreamAckTest {
 
             assertThat(ack(new HttpProbe(other), "far", member.receipts(2))).isEqualTo(204);
             assertThat(gateway.groups().committed("far").values()).containsExactly(2L);
-            assertThat(new HttpProbe(other).get("/topics/far/sse?group=g&ack=manual").body())
-                    .contains("level 11");
         }
     }
 

@@ -154,16 +154,6 @@ class TableApiTest {
     }
 
     @Test
-    void aBrokerWithoutConditionalWritesMustBeUpgraded() throws Exception {
-        addTable("older", 1);
-        gateway.cluster().beOlder(true);
-        var response = put("older/table/a", "1", "If-None-Match", "*");
-        gateway.cluster().beOlder(false);
-        assertThat(response.statusCode()).isEqualTo(501);
-        assertThat(response.body()).contains("upgrade");
-    }
-
-    @Test
     void aReadWaitsThroughALeaderChange() throws Exception {
         addTable("moved", 1);
         put("moved/table/a", "1");

@@ -41,9 +41,6 @@ public interface AccessAdmin {
     /** Sets or replaces a user's password for every SCRAM mechanism. */
     CompletableFuture<CallResult<Done>> setPassword(String user, String password);
 
-    /** Fails with RESOURCE_NOT_FOUND if the user has no password. */
-    CompletableFuture<CallResult<Done>> deletePassword(String user);
-
     /** All quotas, with their values under Kafka's names. */
     CompletableFuture<CallResult<Map<QuotaEntity, Map<String, Double>>>> quotas();
 
@@ -68,7 +65,7 @@ public interface AccessAdmin {
      * Creates a key with which programs authenticate as that user.
      *
      * @param expiresMs {@link ApiKey#NEVER}, or when it expires
-     * @param origin with the label, stored only from level 6 on
+     * @param origin the credential that the key is derived from
      * @return the key, which cannot be shown again
      */
     CompletableFuture<CallResult<KeyText>> createKey(

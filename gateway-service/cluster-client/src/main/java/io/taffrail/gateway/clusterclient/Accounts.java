@@ -27,27 +27,12 @@ public final class Accounts {
         return metadata.image().access();
     }
 
-    public boolean isSupported() {
-        return metadata.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.ACCOUNTS;
-    }
-
-    public boolean storesGroupLists() {
-        return metadata.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.GROUP_LISTS;
-    }
-
     /** Acts without a permission check. The history records the caller. */
     public AccessAdmin as(Caller caller) {
         return ports.accessAdmin(Access.unrestricted(caller));
     }
 
     public CompletableFuture<CallResult<Done>> change(Caller caller, AccessChange change) {
-        if (!isSupported()) {
-            return CompletableFuture.completedFuture(
-                    CallResult.failure(
-                            ErrorCode.UNSUPPORTED_VERSION,
-                            "this operation requires %s level %d: upgrade all nodes, then raise the level"
-                                    .formatted(RulesLevels.FEATURE, RulesLevels.ACCOUNTS)));
-        }
         return as(caller).change(change);
     }
 

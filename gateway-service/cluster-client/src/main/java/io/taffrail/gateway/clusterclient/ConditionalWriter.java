@@ -14,8 +14,6 @@ public interface ConditionalWriter {
      * @param batch a complete batch in format 2, with exactly one record for a key condition; not
      *     modified
      * @param timeoutMs how long the leader may wait for its followers
-     * @return fails with {@code UNSUPPORTED_VERSION} if the leader's version does not support
-     *     conditions
      */
     CompletableFuture<CallResult<AppendOutcome>> appendIf(
             TopicPartition partition, ByteBuffer batch, AppendCondition condition, int timeoutMs);

@@ -38,9 +38,6 @@ public interface QueueSession {
     /** Records that the worker is active. Any thread. */
     void onCommand();
 
-    /** Must follow each {@link WorkQueue#settle} of a worker that has a limit. Any thread. */
-    void onSettled(List<String> receipts, Action action, long millis, List<QueueResult> results);
-
     /**
      * Does not block. The future never fails.
      *

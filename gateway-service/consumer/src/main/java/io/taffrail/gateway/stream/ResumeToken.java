@@ -37,11 +37,6 @@ public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, Str
         this(nextOffsets, Map.of());
     }
 
-    /** Whether every gateway of the cluster can read a token with topic ids. */
-    static boolean hasTopicIds(MetadataImage image) {
-        return image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.CURSOR_TOPIC_IDS;
-    }
-
     static String shortId(UUID topicId) {
         return OffsetToken.shortId(topicId);
     }
@@ -53,7 +48,7 @@ public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, Str
         Map<String, String> ids = new HashMap<>();
         for (TopicPartition partition : nextOffsets.keySet()) {
             TopicImage topic = image.topic(partition.topic());
-            if (topic != null && hasTopicIds(image)) {
+            if (topic != null ) {
                 ids.computeIfAbsent(topic.name(), _ -> shortId(topic.id()));
             }
         }

@@ -25,7 +25,6 @@ public final class Subscription {
 
     private List<Restart> restarts = List.of();
     private Map<TopicPartition, Long> inherited = Map.of();
-    private boolean hasTopicIds;
     private boolean hasRemovals;
     private boolean isPaused;
     private boolean wasCaughtUp;
@@ -105,7 +104,6 @@ public final class Subscription {
 
     /** Binds the positions to the topics of that image. */
     public Subscription in(MetadataImage image) {
-        hasTopicIds = ResumeToken.hasTopicIds(image);
         for (Cursor cursor : cursors) {
             TopicImage topic = image.topic(cursor.partition.topic());
             if (topic != null) {
@@ -119,7 +117,7 @@ public final class Subscription {
         cursor.topicId = topicId;
         String topic = cursor.partition.topic();
         String shortId = ResumeToken.shortId(topicId);
-        if (hasTopicIds && !shortId.equals(shortTopicIds.get(topic))) {
+        if ( !shortId.equals(shortTopicIds.get(topic))) {
             Map<String, String> all = new HashMap<>(shortTopicIds);
             all.put(topic, shortId);
             shortTopicIds = Map.copyOf(all);

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A controller, a broker and a gateway's link and coordinators: the production code, on an
- * in-memory network and disk. It starts at rules level 5. The methods of the client interfaces send
+ * in-memory network and disk.  The methods of the client interfaces send
  * real requests; the other methods prepare or inspect the cluster, and return once every node has
  * seen the change.
  */
@@ -141,7 +141,7 @@ public final class MemoryCluster extends MemoryFaults
         this.settings.putAll(settings);
         controller = new MemoryController(loops, network, this.settings, history);
         apply(new MetadataEvent.ClusterCreated("memory-cluster-id"));
-        apply(new MetadataEvent.FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.TRANSACTIONS));
+        apply(new MetadataEvent.FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SUPPORTED.max()));
         addBroker(1);
         gateway = new MemoryCoordinators(gatewayId, this.settings, rules, loops, network);
         linked = gateway.cluster();

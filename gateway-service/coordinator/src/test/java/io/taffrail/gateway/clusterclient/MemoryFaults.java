@@ -46,7 +46,6 @@ public abstract class MemoryFaults {
     private final Gate replication = new Gate();
     private final AtomicLong unacknowledgedWrites = new AtomicLong();
     private final AtomicInteger lostResponses = new AtomicInteger();
-    private volatile boolean isOlder;
 
     MemoryFaults(MemoryNetwork network) {
         this.network = network;
@@ -161,11 +160,6 @@ public abstract class MemoryFaults {
         lostResponses.set(count);
     }
 
-    /** While set, the brokers act as a release without conditional writes. */
-    public void beOlder(boolean isOlder) {
-        this.isOlder = isOlder;
-    }
-
     private CompletableFuture<ApiMessage> onProduce(
             ProduceRequestData request, Supplier<CompletableFuture<ApiMessage>> onward) {
         if (CoordinatedTopics.contains(request.topicData().iterator().next().name())
@@ -221,11 +215,6 @@ public abstract class MemoryFaults {
 
     private CompletableFuture<ApiMessage> onAppendIf(
             AppendIfRequest request, Supplier<CompletableFuture<ApiMessage>> onward) {
-        if (isOlder) {
-            return CompletableFuture.failedFuture(
-                    NodeUnavailable.unknownApi(
-                            new NodeAddress("localhost", 9092), ApiCatalog.get(request.apiKey())));
-        }
         return onward.get()
                 .thenCompose(response -> {
                     boolean isAppended =

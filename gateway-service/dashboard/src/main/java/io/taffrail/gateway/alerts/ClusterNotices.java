@@ -69,9 +69,7 @@ public final class ClusterNotices {
     public synchronized Observation observe() {
         MetadataImage image = images.get();
         List<Integer> peers =
-                image.featureLevel(RulesLevels.FEATURE) < RulesLevels.DELIVERY_NOTICES
-                        ? List.of()
-                        : image.gateways().stream()
+                 image.gateways().stream()
                                 .map(NodeImage::id)
                                 .filter(id -> id != nodeId)
                                 .toList();

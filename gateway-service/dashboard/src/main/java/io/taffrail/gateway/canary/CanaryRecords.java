@@ -71,9 +71,6 @@ public final class CanaryRecords {
         if (image.brokers().isEmpty()) {
             return new Rejection(ErrorCode.LEADER_NOT_AVAILABLE, "no broker is registered yet");
         }
-        if (image.featureLevel(RulesLevels.FEATURE) < CanaryTopic.INTERNAL_FROM_LEVEL) {
-            return levelTooLowError();
-        }
         create();
         return new Rejection(
                 ErrorCode.LEADER_NOT_AVAILABLE, "topic " + CanaryTopic.NAME + " is being created");
@@ -83,18 +80,6 @@ public final class CanaryRecords {
         return new Rejection(
                 ErrorCode.TOPIC_ALREADY_EXISTS,
                 "topic " + CanaryTopic.NAME + " is a user topic: the canary does not write to it");
-    }
-
-    private static Rejection levelTooLowError() {
-        return new Rejection(
-                ErrorCode.UNSUPPORTED_VERSION,
-                "topic "
-                        + CanaryTopic.NAME
-                        + " requires "
-                        + RulesLevels.FEATURE
-                        + " "
-                        + CanaryTopic.INTERNAL_FROM_LEVEL
-                        + " to be internal: run kafka-features upgrade");
     }
 
     private void create() {

@@ -73,7 +73,6 @@ final class BrokerPolls {
         stats.keySet().retainAll(brokers);
         disks.keySet().retainAll(brokers);
         tiering.keySet().retainAll(brokers);
-        // The setting implies brokers that support the request.
         boolean hasHold =
                 image.configuredResources().stream()
                         .anyMatch(each ->
@@ -81,7 +80,6 @@ final class BrokerPolls {
                                         && image.configs(each)
                                                 .containsKey(TopicConfigs.RETENTION_GROUPS));
         held.keySet().retainAll(hasHold ? brokers : Set.of());
-        // Either implies a broker that supports the request.
         boolean hasTieredTopic =
                 image.configuredResources().stream()
                         .anyMatch(
@@ -93,11 +91,7 @@ final class BrokerPolls {
                 } else {
                     tiering.remove(id);
                 }
-                if (image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.DISK_ACTIVITIES) {
-                    pollDisks(id);
-                } else {
-                    disks.remove(id);
-                }
+                pollDisks(id);
                 if (hasHold) {
                     pollHeld(id);
                 }

@@ -136,8 +136,7 @@ final class ClusterFindings {
                             Page.of("brokers")));
         }
         var image = facts.tally().image();
-        if (!ClusterSettings.areSupported(image)
-                || image.nodes().stream().filter(node -> node.role() == NodeRole.BROKER).count()
+        if ( image.nodes().stream().filter(node -> node.role() == NodeRole.BROKER).count()
                         < 2) {
             return;
         }

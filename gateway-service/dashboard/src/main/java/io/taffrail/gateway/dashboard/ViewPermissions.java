@@ -170,7 +170,7 @@ public final class ViewPermissions {
                 Finding.Page.of("mirror"));
     }
 
-    /** Below the level of standbys, a topic's status also has the problems of groups and users. */
+    /** A topic's stored status can also have the problems of groups and users. */
     static String textOf(MirrorStatus.Problem problem, Access access) {
         return problem.kind() != MirrorStatus.Problem.Kind.OTHER || access.isUnlimited()
                 ? problem.text()

@@ -64,7 +64,7 @@ record RiskRules(MetadataImage image, EffectiveConfigs configs, long nowMs) {
                                 backlog,
                                 setting + "=" + limitMs,
                                 leftMs,
-                                !hold.holds(backlog.group()) && canName(backlog.group())
+                                !hold.holds(backlog.group()) && RetentionHold.canName(backlog.group())
                                         ? holdCommand(backlog, oldestMs)
                                         : unlimited(topic, setting)));
     }
@@ -153,14 +153,10 @@ record RiskRules(MetadataImage image, EffectiveConfigs configs, long nowMs) {
                                 backlog.records(),
                                 "offsets.retention.minutes=" + retentionMs / 60_000,
                                 leftMs,
-                                canName(group)
+                                RetentionHold.canName(group)
                                         ? RetentionHold.command(topic, group)
                                         : "increase offsets.retention.minutes"))
                 : Optional.empty();
-    }
-
-    private boolean canName(String group) {
-        return image.reportsLosses() && RetentionHold.canName(group);
     }
 
     private static String unlimited(String topic, String setting) {

@@ -62,13 +62,7 @@ class CanaryTest {
     }
 
     @Test
-    void theTopicIsCreatedOnceItIsInternalAndOneRecordArrivesEachSecond() {
-        cluster.apply(
-                new FeatureLevelChanged(
-                        RulesLevels.FEATURE, (short) (CanaryTopic.INTERNAL_FROM_LEVEL - 1)));
-        canary.tick();
-        assertThat(cluster.image().topics()).as("it would be seen by everybody").isEmpty();
-        raise();
+    void theTopicIsCreatedAndOneRecordArrivesEachSecond() {
         canary.tick();
         assertThat(cluster.image().topic(CanaryTopic.NAME).partitions()).hasSize(1);
 
@@ -125,13 +119,7 @@ class CanaryTest {
         assertThat(cluster.heldWriteCount()).isEqualTo(2);
     }
 
-    private void raise() {
-        cluster.apply(
-                new FeatureLevelChanged(RulesLevels.FEATURE, CanaryTopic.INTERNAL_FROM_LEVEL));
-    }
-
     private void begin() {
-        raise();
         canary.tick();
         nextSecond();
         await().until(() -> came.get() == 1);

@@ -212,16 +212,6 @@ class LeaderDrillTest {
     }
 
     @Test
-    void theTopicIsNotCreatedWhileItWouldNotBeInternal() throws Exception {
-        cluster.apply(
-                new FeatureLevelChanged(
-                        RulesLevels.FEATURE, (short) (CanaryTopic.INTERNAL_FROM_LEVEL - 1)));
-
-        assertThat(rejection(drill.run(operations))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(cluster.image().topics()).isEmpty();
-    }
-
-    @Test
     void onlyOneTestRunsAtATime() throws Exception {
         cluster.addTopic(CanaryTopic.NAME, 1, List.of(1, 2));
         cluster.holdWrites();

@@ -14,7 +14,7 @@ class CompactionFindingsTest {
     @Test
     void aBrokerThatCompactsHasNoProblem() {
         assertThat(problems(new BrokerCompaction(1, 0, 9, 1, List.of()))).isEmpty();
-        assertThat(problems(BrokerCompaction.NONE)).as("of an older build").isEmpty();
+        assertThat(problems(BrokerCompaction.NONE)).isEmpty();
     }
 
     @Test

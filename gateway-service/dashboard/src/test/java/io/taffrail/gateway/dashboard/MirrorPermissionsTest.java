@@ -14,7 +14,7 @@ import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who sees the problems in a topic's status, which below level 9 can concern any group or user. */
+/** Who sees the problems in a topic's status, which can concern any group or user. */
 class MirrorPermissionsTest {
 
     private static final String TEXT = "The offsets of group payroll are not copied.";

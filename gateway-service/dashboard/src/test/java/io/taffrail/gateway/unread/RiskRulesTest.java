@@ -27,10 +27,7 @@ class RiskRulesTest {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
     private MetadataImage image =
-            MetadataImage.EMPTY.evolve(
-                    new MetadataEvent.FeatureLevelChanged(
-                            RulesLevels.FEATURE, RulesLevels.UNREAD_RECORDS),
-                    1);
+            MetadataImage.EMPTY;
 
     private void set(String name, Object value) {
         image =

@@ -16,8 +16,7 @@ final class IdempotencyErrors {
     }
 
     /**
-     * The result of a lookup for an unused key, with the code that earlier releases return for
-     * empty content.
+     * The result of a lookup for an unused key.
      */
     static Rejection unused() {
         return new Rejection(ErrorCode.INVALID_REQUEST, "no request has used this Idempotency-Key");

@@ -48,7 +48,6 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
     private final TransactionPorts ports;
     private final TopicPartition partition;
     private final LongSupplier retentionMs;
-    private final BooleanSupplier mayUseSpares;
     private final KeyLog log;
     private final KeyMemory memory;
     private final KeyTable table;
@@ -96,14 +95,12 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
             TransactionPorts ports,
             TopicPartition partition,
             LongSupplier retentionMs,
-            BooleanSupplier mayUseSpares,
             KeyLog log,
             KeyMemory memory,
             int indexCount) {
         this.ports = ports;
         this.partition = partition;
         this.retentionMs = retentionMs;
-        this.mayUseSpares = mayUseSpares;
         this.log = log;
         this.memory = memory;
         this.table = new KeyTable(memory, indexCount);
@@ -267,7 +264,7 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
 
     @Override
     public int spareIds() {
-        return mayUseSpares.getAsBoolean() ? SPARE_IDS : 0;
+        return SPARE_IDS;
     }
 
     @Override

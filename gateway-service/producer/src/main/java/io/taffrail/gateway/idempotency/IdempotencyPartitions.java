@@ -36,9 +36,6 @@ public final class IdempotencyPartitions {
     private final KeyMemory memory;
     private final Map<Integer, IdempotencyPartition> owned = new HashMap<>();
 
-    /** Gateways of earlier releases rely on the main transactional id to fence their peers. */
-    private boolean mayUseSpares;
-
     private int partitions;
 
     /**
@@ -74,7 +71,6 @@ public final class IdempotencyPartitions {
     }
 
     private void apply(MetadataImage image) {
-        mayUseSpares = image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.SPARE_KEY_IDS;
         TopicImage topic = image.topic(IdempotencyTopic.NAME);
         partitions = topic == null ? 0 : topic.partitions().size();
         owned.entrySet()
@@ -101,7 +97,6 @@ public final class IdempotencyPartitions {
                 ports,
                 partition,
                 retentionMs,
-                () -> mayUseSpares,
                 log,
                 memory,
                 Math.ceilDiv(IdempotencyTopic.PARTITIONS, partitions));

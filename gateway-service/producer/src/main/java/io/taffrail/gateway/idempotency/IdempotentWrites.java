@@ -72,17 +72,6 @@ public final class IdempotentWrites {
      *     records were written
      */
     public CompletableFuture<CallResult<Written>> write(IdempotencyKey key, AtomicWrite write) {
-        short level = metadata.image().featureLevel(RulesLevels.FEATURE);
-        if (!write.members().isEmpty() && level < RulesLevels.KEYED_MEMBERS) {
-            return CompletableFuture.completedFuture(
-                    CallResult.failure(
-                            ErrorCode.UNSUPPORTED_VERSION,
-                            "an idempotency key with a member's offsets requires %s level %d, but the cluster is at level %d: omit the key, or run taffrail cluster finalize-upgrade"
-                                    .formatted(
-                                            RulesLevels.FEATURE,
-                                            RulesLevels.KEYED_MEMBERS,
-                                            level)));
-        }
         return send(new Sending(key, WriteCodec.toBytes(write)));
     }
 

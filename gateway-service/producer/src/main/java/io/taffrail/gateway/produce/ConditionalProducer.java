@@ -120,10 +120,7 @@ public final class ConditionalProducer {
                                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                 "topic " + partition.topic() + " was deleted during the write"));
             }
-            AppendCondition current = attempts.isUncertain() ? condition.repeated() : condition;
-            if (image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.TOPIC_ID_IN_APPEND_IF) {
-                current = current.inTopic(topicId);
-            }
+            AppendCondition current = (attempts.isUncertain() ? condition.repeated() : condition).inTopic(topicId);
             return writer.appendIf(partition, batch, current, limits.requestTimeoutMs())
                     .thenCompose(response ->
                             response.fold(

@@ -254,12 +254,7 @@ final class Releases {
     }
 
     private boolean isBeingReleased(KeyHash key) {
-        return areReleasesMarked() ? log.open().haveReleased(key) : isBeingRemoved(key);
-    }
-
-    private boolean areReleasesMarked() {
-        return ports.topics().image().featureLevel(RulesLevels.FEATURE)
-                >= RulesLevels.MARKED_RELEASES;
+        return log.open().haveReleased(key);
     }
 
     private void wakeIn(long delayMs) {

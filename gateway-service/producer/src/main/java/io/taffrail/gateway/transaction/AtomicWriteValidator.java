@@ -174,7 +174,7 @@ public final class AtomicWriteValidator {
                                 + ", which does not exist");
     }
 
-    private @Nullable Rejection rejection(int recordCount) {
+    private static @Nullable Rejection rejection(int recordCount) {
         if (recordCount > RECORDS_MAX) {
             return new Rejection(
                     ErrorCode.RECORD_LIST_TOO_LARGE,
@@ -183,23 +183,7 @@ public final class AtomicWriteValidator {
                             + " records, which is the limit"
                             + ": send them in several requests");
         }
-        return rejection(topics.image());
-    }
-
-    /** Returns why the cluster does not support transactions, or null. */
-    private static @Nullable Rejection rejection(MetadataImage image) {
-        short level = image.featureLevel(RulesLevels.FEATURE);
-        return level >= RulesLevels.TRANSACTIONS
-                ? null
-                : new Rejection(
-                        ErrorCode.UNSUPPORTED_VERSION,
-                        "transactions require "
-                                + RulesLevels.FEATURE
-                                + " level "
-                                + RulesLevels.TRANSACTIONS
-                                + ", but this cluster is at level "
-                                + level
-                                + ": run kafka-features upgrade once all nodes are upgraded");
+        return null;
     }
 
     private CallResult<TopicRecord> place(

@@ -97,7 +97,6 @@ class ExactlyOnceTest {
         var random = new Random(seed);
         try (var gateways = new Gateways(random, 0.1)) {
             if (seed % 2 == 0) {
-                gateways.allowSpares();
             }
             if (seed % 5 != 0) {
                 gateways.addKeyPartitions();

@@ -153,10 +153,6 @@ final class Gateways implements AutoCloseable {
         };
     }
 
-    void allowSpares() {
-        cluster.apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SPARE_KEY_IDS));
-    }
-
     Gateway start(int id) {
         var gateway = new Gateway(id);
         running.put(id, gateway);

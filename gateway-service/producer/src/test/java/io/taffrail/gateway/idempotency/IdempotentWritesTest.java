@@ -367,7 +367,6 @@ class IdempotentWritesTest {
 
     @Test
     void aLeaderThatNeverRespondsDelaysOthersOnlyUntilItIsFenced() {
-        gateways.allowSpares();
         gateways.network.intercept(
                 "bad",
                 () -> {
@@ -387,7 +386,6 @@ class IdempotentWritesTest {
 
     @Test
     void aPartitionThatFailsBeforeItsMarkerDoesNotBlockTheNextTransaction() {
-        gateways.allowSpares();
         Gateways.Gateway one = gateways.start(FIRST);
         for (int i = 0; i < 20; i++) {
             written(write(one, "before" + i, "x"));
@@ -416,7 +414,6 @@ class IdempotentWritesTest {
 
     @Test
     void aBlockedTransactionalIdDoesNotStopItsKeys() {
-        gateways.allowSpares();
         for (int partition = 0; partition < IdempotencyTopic.PARTITIONS; partition++) {
             gateways.network.block(IdempotencyTopic.transactionalId(partition));
         }
@@ -429,18 +426,7 @@ class IdempotentWritesTest {
     }
 
     @Test
-    void sparesAreNotUsedWhileEarlierReleasesMayRun() {
-        for (int partition = 0; partition < IdempotencyTopic.PARTITIONS; partition++) {
-            gateways.network.block(IdempotencyTopic.transactionalId(partition));
-        }
-
-        assertThat(rejection(write(gateways.start(FIRST), "a", "x")).reason())
-                .isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
-    }
-
-    @Test
     void twoOwnersWithDifferentTransactionalIdsWriteAKeyOnce() {
-        gateways.allowSpares();
         Gateways.Gateway former = gateways.start(FIRST);
         for (int i = 0; i < 20; i++) {
             written(write(former, "before" + i, "x"));

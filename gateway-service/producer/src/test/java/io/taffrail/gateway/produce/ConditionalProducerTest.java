@@ -61,19 +61,16 @@ class ConditionalProducerTest {
     }
 
     @Test
-    void theTopicIdIsSentOnceAllBrokersCanReadIt() {
+    void theConditionNamesTheTopicById() {
         List<UUID> sent = new ArrayList<>();
         ConditionalWriter writer =
                 (partition, batch, condition, timeoutMs) -> {
                     sent.add(condition.topicId());
                     return cluster.appendIf(partition, batch, condition, timeoutMs);
                 };
-        for (short level : new short[] {5, 6}) {
-            cluster.apply(new FeatureLevelChanged(RulesLevels.FEATURE, level));
-            send(writer);
-        }
+        send(writer);
 
-        assertThat(sent).containsExactly(null, cluster.image().topic(PRICES.topic()).id());
+        assertThat(sent).containsExactly( cluster.image().topic(PRICES.topic()).id());
     }
 
     private CallResult<AppendOutcome> send(ConditionalWriter writer) {

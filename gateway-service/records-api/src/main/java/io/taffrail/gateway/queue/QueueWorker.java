@@ -317,11 +317,7 @@ public final class QueueWorker {
         return unchecked
                 .settle(receipts, action, millis, reason)
                 .thenApply(response -> {
-                    if (response instanceof CallResult.Success<List<QueueResult>>(var results)) {
-                        session.onSettled(receipts, action, millis, results);
-                        if (results.contains(QueueResult.DONE)) {
-                            hasFoundQueue = true;
-                        }
+                    if (response instanceof CallResult.Success<List<QueueResult>>(var results) && results.contains(QueueResult.DONE)) { hasFoundQueue = true;
                     }
                     return response;
                 });

@@ -65,8 +65,7 @@ public final class WebhookDefinitions {
         List<ConfigChange> all =
                 new ArrayList<>(QueueCreation.replaceRemovals(requested, defaults(image)));
         // A chosen limit that equals the stored default must be told from it.
-        if (image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.DELIVERY_NOTICES
-                && requested.stream()
+        if ( requested.stream()
                         .noneMatch(each -> each.name().equals(ShareConfigs.EXTENDED_RETRIES))) {
             String usual = Integer.toString(Retries.WEBHOOK_DEFAULTS.attemptsMax());
             requested.stream()

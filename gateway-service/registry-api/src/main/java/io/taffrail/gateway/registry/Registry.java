@@ -108,8 +108,6 @@ public final class Registry implements AutoCloseable {
     private void recordPins() {
         if (isRecordingPins
                 || !isRead
-                || metadata.image().featureLevel(RulesLevels.FEATURE)
-                        < RulesLevels.PINNED_REFERENCES
                 || image.withPinsToRecord().isEmpty()) {
             return;
         }
@@ -172,13 +170,6 @@ public final class Registry implements AutoCloseable {
                 "this gateway has not read topic "
                         + RegistryTopic.NAME
                         + " yet: check that its leader is up");
-    }
-
-    /** The GUID for clients, which every node can resolve. */
-    public UUID guidOf(RegisteredSchema schema) {
-        return metadata.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.CONFLUENT_GUIDS
-                ? schema.content().guid()
-                : schema.content().legacyGuid();
     }
 
     /** Whether an ACL allows someone to write to the subject by its name or a prefix of it. */

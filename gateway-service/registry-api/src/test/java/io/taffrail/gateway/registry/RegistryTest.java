@@ -223,7 +223,7 @@ class RegistryTest {
     }
 
     @Test
-    void referencesToTheLatestVersionAreRecordedOnceTheLevelAllowsIt() {
+    void storedReferencesToTheLatestVersionArePinnedAtTheNextMetadataChange() {
         register(one, "money", "{\"type\":\"fixed\",\"name\":\"Money\",\"size\":1}");
         for (String subject : List.of("a", "b")) {
             var stored =
@@ -245,7 +245,7 @@ class RegistryTest {
         }
         assertThat(other.registry().current().withPinsToRecord()).hasSize(2);
 
-        cluster.apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.PINNED_REFERENCES));
+        cluster.addTopic("unrelated", 1);
 
         await().until(() -> other.registry().current().withPinsToRecord().isEmpty());
         assertThat(other.registry().current().latest("b").references())

@@ -176,9 +176,7 @@ public final class ApiDescription implements OpenApiCustomizer {
         });
     }
 
-    /**
-     * Inlines a reference, because clients of an earlier release's document do not expect one here.
-     */
+    /** Inlines a reference, so that the parameter's name is known. */
     private static Parameter resolve(OpenAPI api, Parameter parameter) {
         String reference = parameter.get$ref();
         return reference == null

@@ -30,12 +30,15 @@ public final class ClusterSecret {
 
     private final @Nullable String fileSecret;
     private final Accounts accounts;
-    private final String localSecret;
+    
+
+/** Verifies no token, and is used until the cluster has a secret. */
+private final String placeholder;
 
     private ClusterSecret(@Nullable String fileSecret, Accounts accounts) {
         this.fileSecret = fileSecret;
         this.accounts = accounts;
-        this.localSecret = random();
+        this.placeholder = random();
     }
 
     private static String random() {
@@ -45,8 +48,7 @@ public final class ClusterSecret {
     }
 
     /**
-     * @param file if null, the secret is stored in the metadata or, below level 6, only in this
-     *     process
+     * @param file if null, the secret is stored in the metadata
      * @throws IllegalArgumentException if the file is unreadable or empty
      */
     public static ClusterSecret read(@Nullable Path file, Accounts accounts) {
@@ -65,15 +67,10 @@ public final class ClusterSecret {
         }
     }
 
-    /** Whether this gateway's signatures are accepted by other gateways and after a restart. */
-    boolean isShared() {
-        return fileSecret != null || accounts.isSupported();
-    }
-
     String forReading() {
         return fileSecret != null
                 ? fileSecret
-                : Objects.requireNonNullElse(accounts.users().tokenSecret(), localSecret);
+                : Objects.requireNonNullElse(accounts.users().tokenSecret(), placeholder);
     }
 
     /** Creates the cluster's secret if it has none yet. */
@@ -81,7 +78,7 @@ public final class ClusterSecret {
         boolean isMissing =
                 fileSecret == null
                         && accounts.users().tokenSecret() == null
-                        && accounts.isSupported();
+                        ;
         if (isMissing
                 && !accounts.changeAndAwait(
                         Caller.anonymous(""),

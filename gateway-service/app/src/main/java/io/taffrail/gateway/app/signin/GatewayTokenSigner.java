@@ -133,7 +133,7 @@ final class GatewayTokenSigner {
             String password = textOrNull(PASSWORD);
             String key = textOrNull(API_KEY);
             String issued = textOrNull(ISSUED);
-            // Tokens issued by older versions have none of these claims.
+            // Only an external origin has an issue time of its own.
             long issuedMs =
                     issued != null
                             ? Long.parseLong(issued)

@@ -54,14 +54,12 @@ final class GroupClaims {
         }
         if (JsonMapper.shared().writeValueAsBytes(groups).length <= INLINE_BYTES_MAX) {
             claims.claim(NAMES, List.copyOf(groups));
-        } else if (accounts.storesGroupLists()) {
+        } else {
             claims.claim(
                     LIST,
                     store(
                             groups,
                             Objects.requireNonNull(claims.build().getExpiresAt()).toEpochMilli()));
-        } else {
-            claims.claim(NAMES, List.copyOf(TokenGroups.shortened(groups, accounts.users())));
         }
     }
 
@@ -93,9 +91,9 @@ final class GroupClaims {
         if (names == null) {
             return Set.of();
         }
-        // A new token from the same API key would have the same groups.
+        // Clients can still hold tokens whose list was shortened. One from an API key is accepted,
+        // because a new one would have the same groups.
         if (kind == Origin.Kind.EXTERNAL
-                && accounts.storesGroupLists()
                 && !names.contains(TokenGroups.COMPLETE)) {
             throw new CredentialsExpiredException(
                     "the token was issued before an upgrade, and may lack some of the user's groups: request a new one");

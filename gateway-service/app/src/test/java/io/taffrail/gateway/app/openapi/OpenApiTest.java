@@ -50,8 +50,6 @@ class OpenApiTest {
     @BeforeAll
     static void start() throws Exception {
         gateway = MemoryGateway.start(Map.of());
-        gateway.cluster()
-                .apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SUPPORTED.max()));
         client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         document = new OpenApiDocument(send("GET", "/openapi.json", "application/json", "").body());
     }
@@ -82,8 +80,6 @@ class OpenApiTest {
                                                 .valueStream()
                                                 .filter(each ->
                                                         each.get("in").asString().equals("query"))
-                                                .filter(each ->
-                                                        !each.path("deprecated").asBoolean(false))
                                                 .map(each -> each.get("name").asString()))
                                 .as(route.toString())
                                 .containsExactlyInAnyOrderElementsOf(route.parameters()));

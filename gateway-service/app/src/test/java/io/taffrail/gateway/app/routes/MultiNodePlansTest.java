@@ -266,10 +266,9 @@ class MultiNodePlansTest {
         return plan;
     }
 
-    /** A cluster that can be resized, and whose reassignments never complete. */
+    /** A cluster whose reassignments never complete. */
     private static MemoryGateway startWithoutTopics() {
         MemoryGateway own = MemoryGateway.start(Map.of());
-        own.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.RESIZING));
         for (TopicImage topic : own.cluster().image().topics()) {
             own.cluster().apply(new TopicDeleted(topic.id(), topic.name()));
         }

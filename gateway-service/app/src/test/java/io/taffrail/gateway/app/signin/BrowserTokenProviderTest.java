@@ -83,11 +83,6 @@ class BrowserTokenProviderTest {
     void onlyATokenForTheGroupAcknowledgesItsStream() throws Exception {
         try (var own = SecuredGateway.start(Map.of());
                 var client = HttpClient.newHttpClient()) {
-            own.gateway()
-                    .cluster()
-                    .apply(
-                            new FeatureLevelChanged(
-                                    RulesLevels.FEATURE, RulesLevels.STREAM_RECEIPTS));
             own.send(
                     "POST",
                     RECORDS,

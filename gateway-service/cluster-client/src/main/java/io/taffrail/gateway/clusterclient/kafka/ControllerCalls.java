@@ -19,11 +19,6 @@ final class ControllerCalls {
         this.requests = requests;
     }
 
-    /** Whether every controller supports {@link ValidateOnly}. */
-    boolean canValidate() {
-        return ValidateOnly.isSupported(requests.image());
-    }
-
     long nodeEpoch() {
         return requests.link().nodeEpoch();
     }

@@ -85,13 +85,12 @@ final class GroupResponseReader {
     }
 
     /**
-     * Whether a group that is neither a consumer nor a classic group can exist. Older gateways
-     * cannot be asked.
+     * Whether a group that is neither a consumer nor a classic group can exist.
      */
     boolean mayBeStreamsGroup(CallResult<Description> asClassic) {
         return asClassic instanceof CallResult.Failure<Description>(Rejection why)
                 && why.reason() == ErrorCode.GROUP_ID_NOT_FOUND
-                && image.get().featureLevel(RulesLevels.FEATURE) >= RulesLevels.STREAMS_GROUPS;
+                ;
     }
 
     CallResult<Description> streamsGroup(StreamsGroupDescribeResponseData.DescribedGroup group) {

@@ -70,17 +70,9 @@ final class Leaders {
                         Duty.leads(partition.leader(), topic.id(), key.partition())));
     }
 
-    MetadataImage image() {
-        return image.get();
-    }
-
     /** The partition's records in object storage. */
     TierImage tier(Leader leader, TopicPartition key) {
         return image.get().tier(leader.topicId(), key.partition());
-    }
-
-    boolean estimateTimes() {
-        return image.get().featureLevel(RulesLevels.FEATURE) >= RulesLevels.TIER_RULES;
     }
 
     /** Applies {@link Read#ofLeader} to the response to a read. */

@@ -67,7 +67,7 @@ record QueueAddress(String group, UUID topicId, int leaderId, NodeAddress leader
 
     CompletableFuture<CallResult<ShareFetchResponseData>> send(
             NodeRequests requests, Lane lane, ShareFetchRequestData request, long roomBytes) {
-        BatchLimit.withRoom(roomBytes).addTo(request, requests.image());
+        BatchLimit.withRoom(roomBytes).addTo(request);
         long timeoutMs = (long) request.maxWaitMs() + WireQueueLeaders.TIMEOUT_MS;
         List<Duty> led =
                 request.topics().stream()

@@ -140,11 +140,6 @@ final class WireAccess implements AccessAdmin {
     }
 
     @Override
-    public CompletableFuture<CallResult<Done>> deletePassword(String user) {
-        return passwords.delete(user);
-    }
-
-    @Override
     public CompletableFuture<CallResult<Map<QuotaEntity, Map<String, Double>>>> quotas() {
         return handleLocally(
                 new DescribeClientQuotasRequestData(),

@@ -89,9 +89,6 @@ public final class WireAdmin implements ClusterAdmin {
 
     @Override
     public CompletableFuture<CallResult<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
-        if (validateOnly && !controller.canValidate()) {
-            return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
-        }
         var id =
                 new Uuid(topic.id().getMostSignificantBits(), topic.id().getLeastSignificantBits());
         var state = new DeleteTopicsRequestData.DeleteTopicState().setTopicId(id);

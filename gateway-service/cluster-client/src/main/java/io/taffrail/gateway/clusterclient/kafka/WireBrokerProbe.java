@@ -194,9 +194,7 @@ final class WireBrokerProbe implements BrokerProbe {
                         StrayLogsResponse.class)
                 .handle((response, failure) -> {
                     if (response == null) {
-                        return isUnknownApi(failure) && !request.isChange()
-                                ? CallResult.of(new StrayLogsResponse(0, List.of()))
-                                : CallErrors.unreachable(failure, "broker " + brokerId);
+                        return CallErrors.unreachable(failure, "broker " + brokerId);
                     }
                     return CallErrors.isError(response.errorCode())
                             ? CallErrors.of(
@@ -205,12 +203,6 @@ final class WireBrokerProbe implements BrokerProbe {
                                     "broker " + brokerId)
                             : CallResult.of(response);
                 });
-    }
-
-    private static boolean isUnknownApi(@Nullable Throwable failure) {
-        return failure instanceof NodeUnavailable unavailable
-                ? unavailable.isUnknownApi()
-                : failure != null && isUnknownApi(failure.getCause());
     }
 
     @Override

@@ -59,24 +59,10 @@ final class WireConditions implements ConditionalWriter {
             @Nullable Throwable failure) {
         if (response == null) {
             Throwable cause = failure == null ? new IllegalStateException("no response") : failure;
-            return isOlder(cause)
-                    ? CallResult.failure(
-                            ErrorCode.UNSUPPORTED_VERSION,
-                            "the leader of "
-                                    + partition
-                                    + " runs an older version that does not support conditional writes: upgrade that broker")
-                    : CallErrors.unreachable(cause, "the leader of " + partition);
+            return CallErrors.unreachable(cause, "the leader of " + partition);
         }
         return CallErrors.isError(response.errorCode())
                 ? CallErrors.of(response.errorCode(), response.message(), "writing to " + partition)
                 : CallResult.of(response.outcome());
-    }
-
-    private static boolean isOlder(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
-        return cause instanceof NodeUnavailable unavailable && unavailable.isUnknownApi();
     }
 }

@@ -199,7 +199,7 @@ final class WireFetches {
             FetchRequestData request,
             BatchLimit limit,
             String name) {
-        limit.addTo(request, leaders.image());
+        limit.addTo(request);
         return client.during(duty)
                 .send(
                         broker,

@@ -103,9 +103,7 @@ public final class WireMarkers implements TransactionMarkers {
                                 : CallErrors.unreachable(failure, "node " + nodeId));
     }
 
-    private EndOffsetsRequest endOffsets(List<Marker> markers) {
-        boolean namesStart =
-                requests.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.FENCED_OFFSETS;
+    private static EndOffsetsRequest endOffsets(List<Marker> markers) {
         List<EndedOffsets> ended = new ArrayList<>();
         for (Marker marker : markers) {
             for (TopicPartition coordinatorPartition : marker.partitions()) {
@@ -116,7 +114,7 @@ public final class WireMarkers implements TransactionMarkers {
                                 marker.producer().epoch(),
                                 marker.isEpochBumped(),
                                 marker.isCommitted(),
-                                namesStart ? marker.startMs() : EndedOffsets.UNKNOWN_START));
+                                marker.startMs()));
             }
         }
         return new EndOffsetsRequest(ended);

@@ -49,9 +49,6 @@ public final class WireOperations implements ClusterOperations {
     @Override
     public CompletableFuture<CallResult<List<Outcome>>> reassign(
             List<Move> moves, boolean mayResize, boolean validateOnly) {
-        if (validateOnly && !controller.canValidate()) {
-            return unvalidated(moves.stream().map(Move::partition).toList());
-        }
         Map<String, ReassignableTopic> topics = new LinkedHashMap<>();
         for (Move move : moves) {
             TopicPartition partition = move.partition();
@@ -79,19 +76,6 @@ public final class WireOperations implements ClusterOperations {
                                 : CallResult.of(outcomes(response)));
     }
 
-    /** During an upgrade, a dry run lacks the controller's checks. */
-    private static CompletableFuture<CallResult<List<Outcome>>> unvalidated(
-            @Nullable List<TopicPartition> partitions) {
-        return CompletableFuture.completedFuture(
-                partitions == null
-                        ? CallResult.failure(
-                                ErrorCode.UNSUPPORTED_VERSION,
-                                "A plan for all partitions requires %s level %d. List the partitions, or raise the level."
-                                        .formatted(RulesLevels.FEATURE, RulesLevels.VALIDATE_ONLY))
-                        : CallResult.of(
-                                partitions.stream().map(each -> new Outcome(each, null)).toList()));
-    }
-
     private static List<Outcome> outcomes(AlterPartitionReassignmentsResponseData response) {
         List<Outcome> outcomes = new ArrayList<>();
         for (var topic : response.responses()) {
@@ -110,9 +94,6 @@ public final class WireOperations implements ClusterOperations {
     @Override
     public CompletableFuture<CallResult<List<Outcome>>> electLeaders(
             boolean unclean, @Nullable List<TopicPartition> partitions, boolean validateOnly) {
-        if (validateOnly && !controller.canValidate()) {
-            return unvalidated(partitions);
-        }
         var request =
                 new ElectLeadersRequestData()
                         .setElectionType(unclean ? UNCLEAN : PREFERRED)

@@ -198,9 +198,7 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
     @Override
     public CompletableFuture<CallResult<Long>> estimatedTime(
             TopicPartition partition, long offset) {
-        return leaders.estimateTimes()
-                ? manyOffsets.estimateTime(partition, offset)
-                : PartitionReader.super.estimatedTime(partition, offset);
+        return manyOffsets.estimateTime(partition, offset);
     }
 
     /** Returns a client that deletes records through the given sender, such as a user's. */

@@ -60,7 +60,6 @@ final class WireQueueSession implements QueueSession {
     private final Supplier<CallResult<Done>> createQueue;
     private final long id = TOKENS.nextLong();
     private final AtomicLong commands = new AtomicLong();
-    private final EstimatedLocks estimated = new EstimatedLocks();
 
     /** The leaders at which the worker has a session. */
     private final Map<QueueAddress, HeldLocks> reported = new HashMap<>();
@@ -158,7 +157,6 @@ final class WireQueueSession implements QueueSession {
             FetchOptions options,
             List<Rejection> errors) {
         long token = TOKENS.nextLong();
-        long requestedMs = stopwatchMs();
         var request =
                 address.request(partitions, token, options.lockMs)
                         .setMaxRecords(options.records)
@@ -186,29 +184,18 @@ final class WireQueueSession implements QueueSession {
                 parts.add(part(options.topic, token, data));
             }
         }
-        var received = new Received(parts, response.acquisitionLockTimeoutMs());
-        if (isLimited() && !parts.isEmpty() && HeldLocks.of(response) == null) {
-            var configs = EffectiveConfigs.ofCluster(requests.image());
-            estimated.add(
-                    received,
-                    Retries.of(configs, group).extendedAttemptsMax(),
-                    commands.get(),
-                    requestedMs);
-        }
-        return received;
+        return new Received(parts, response.acquisitionLockTimeoutMs());
     }
 
     /** Sends a fetch in the worker's session, and records the leader's report. */
     private CallResult<ShareFetchResponseData> exchange(
             QueueAddress address, ShareFetchRequestData request, long roomBytes) {
-        boolean isOpen = reported.remove(address) != null;
+        reported.remove(address);
         HeldLocks elsewhere = heldLocks();
         int room = isLimited() ? elsewhere.room(limit) : limit;
         request.setMaxRecords(Math.min(request.maxRecords(), room));
-        if (isOpen || queue.hasWorkerSessions()) {
             new WorkerSession(id, Step.FETCH, room, elsewhere.records() > 0, commands.get())
                     .addTo(request);
-        }
         CallResult<ShareFetchResponseData> result = send(address, request, roomBytes).join();
         HeldLocks heldLocks =
                 result instanceof CallResult.Success<ShareFetchResponseData>(var response)
@@ -255,7 +242,7 @@ final class WireQueueSession implements QueueSession {
     @Override
     public HeldLocks heldLocks() {
         return reported.values().stream()
-                .reduce(estimated.heldLocks(commands.get(), stopwatchMs()), HeldLocks::plus);
+                .reduce(HeldLocks.NOTHING, HeldLocks::plus);
     }
 
     @Override
@@ -273,27 +260,9 @@ final class WireQueueSession implements QueueSession {
     }
 
     @Override
-    public void onSettled(
-            List<String> receipts, Action action, long millis, List<QueueResult> results) {
-        long nowMs = stopwatchMs();
-        for (int i = 0; i < receipts.size(); i++) {
-            estimated.onSettled(receipts.get(i), action, millis, results.get(i), nowMs);
-        }
-    }
-
-    @Override
     public CompletableFuture<?> close(Step step) {
         List<CompletableFuture<?>> closing = new ArrayList<>();
         List.copyOf(reported.keySet()).forEach(address -> closing.add(close(address, step)));
-        List<String> receipts = estimated.receipts();
-        if (step != Step.KEEP && !receipts.isEmpty()) {
-            closing.add(
-                    queue.settle(
-                            receipts,
-                            Action.valueOf(step.name()),
-                            QueueCommand.GROUP_DEFAULT,
-                            null));
-        }
         return CompletableFuture.allOf(closing.toArray(CompletableFuture<?>[]::new));
     }
 

@@ -82,10 +82,6 @@ final class WireWorkQueue implements WorkQueue {
         this.user = user;
     }
 
-    boolean hasWorkerSessions() {
-        return requests.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.WORKER_SESSIONS;
-    }
-
     CallResult<TopicImage> topic(Operation onGroup, Operation onTopic) {
         MetadataImage image = requests.image();
         if (image.clusterId().isEmpty()) {
@@ -102,15 +98,8 @@ final class WireWorkQueue implements WorkQueue {
                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                     "%s on topic %s is required: add an ACL".formatted(onTopic, topicName));
         }
-        Rejection unsupported = QueueStateTopic.unsupported(image);
         TopicImage topic = image.topic(topicName);
-        if (unsupported != null || group.isEmpty()) {
-            return CallResult.failure(
-                    Objects.requireNonNullElse(
-                            unsupported,
-                            new Rejection(
-                                    ErrorCode.INVALID_GROUP_ID,
-                                    "the group id is empty: specify a group")));
+        if (group.isEmpty()) { return CallResult.failure(ErrorCode.INVALID_GROUP_ID, "the group id is empty: specify a group");
         }
         return topic == null
                 ? CallResult.failure(
@@ -159,7 +148,7 @@ final class WireWorkQueue implements WorkQueue {
     }
 
     private CompletableFuture<CallResult<Done>> createState(TopicImage topic) {
-        long metadataMs = hasWorkerSessions() ? requests.image().recovery().times().lastMs() : -1;
+        long metadataMs = requests.image().recovery().times().lastMs();
         return toAll(topic, Action.CREATE, metadataMs)
                 .thenApply(results -> {
                     Rejection error = QueueResult.firstError(results);
@@ -416,13 +405,6 @@ final class WireWorkQueue implements WorkQueue {
     }
 
     private CompletableFuture<CallResult<Boolean>> skip(TopicImage topic, Item record) {
-        if (requests.image().featureLevel(RulesLevels.FEATURE) < RulesLevels.DELIVERY_NOTICES) {
-            return completedFuture(
-                    CallResult.failure(
-                            ErrorCode.UNSUPPORTED_VERSION,
-                            "skipping a record requires %s level %d: upgrade all nodes, then run `taffrail cluster finalize-upgrade`"
-                                    .formatted(RulesLevels.FEATURE, RulesLevels.DELIVERY_NOTICES)));
-        }
         if (topic.partition(record.partition()) == null) {
             return completedFuture(
                     CallResult.failure(

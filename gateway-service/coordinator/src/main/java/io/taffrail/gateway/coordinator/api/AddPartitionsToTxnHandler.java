@@ -143,10 +143,7 @@ final class AddPartitionsToTxnHandler implements ApiHandler {
                     if (!(response instanceof CallResult.Success<Verified>(Verified verified))) {
                         return result.setTopicResults(results(topics, _ -> code));
                     }
-                    if (image.get().featureLevel(RulesLevels.FEATURE)
-                            >= RulesLevels.FENCED_OFFSETS) {
-                        TransactionPartitions.setStart(result, verified.startMs());
-                    }
+                    TransactionPartitions.setStart(result, verified.startMs());
                     return result.setTopicResults(
                             results(
                                     topics,

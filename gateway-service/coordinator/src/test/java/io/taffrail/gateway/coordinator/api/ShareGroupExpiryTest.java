@@ -42,7 +42,6 @@ class ShareGroupExpiryTest {
 
     @BeforeEach
     void createQueue() {
-        cluster.apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SUPPORTED.max()));
         cluster.startCoordinators();
         use("jobs");
         configure(QueueDefaults.of(cluster.image()));

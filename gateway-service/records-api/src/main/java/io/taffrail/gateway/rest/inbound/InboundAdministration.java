@@ -135,9 +135,6 @@ public final class InboundAdministration {
                                 () -> orProblem(topics.findOrCreate(id.topic(), call.caller())))
                         .checked();
         InboundConfig config = InboundConfig.parse(change.settings());
-        requireLevel(
-                "the endpoints of sender " + config.sender().label(),
-                InboundEndpoint.levelOf(change.settings()));
         var defaults = new SenderDefaults(services);
         List<SenderDefaults.Raise> raises =
                 before != null ? List.of() : defaults.plan(call.caller(), id.topic(), config);
@@ -232,22 +229,9 @@ public final class InboundAdministration {
 
     private void requireChangeable(
             HttpCall call, InboundEndpoint.Id id, @Nullable InboundEndpoint before) {
-        requireLevel("inbound endpoints", RulesLevels.INBOUND);
         orProblem(MirrorConfigs.writeRejection(services.metadata().image(), id.topic()));
         if (before != null) {
             requireUnlessCreator(call, before, Operation.ALTER_CONFIGS);
-        }
-    }
-
-    /** A node of an earlier release cannot read the endpoint. */
-    private void requireLevel(String subject, short needed) {
-        short level = services.metadata().image().featureLevel(RulesLevels.FEATURE);
-        if (level < needed) {
-            orProblem(
-                    new Rejection(
-                            ErrorCode.UNSUPPORTED_VERSION,
-                            "%s require %s level %d, but the cluster is at level %d: upgrade all nodes, then run `taffrail cluster finalize-upgrade`"
-                                    .formatted(subject, RulesLevels.FEATURE, needed, level)));
         }
     }
 

@@ -150,7 +150,6 @@ public final class QueueAdministration {
         List<ConfigChange> requested = put.configs;
         TopicImage found = authorize(call, topic, Operation.READ);
         WorkQueue queue = queue(call, topic, group);
-        orProblem(QueueStateTopic.unsupported(services.metadata().image()));
         var creation = new QueueCreation(services, call.caller().now().caller());
         if (!requested.isEmpty()) {
             call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, group);
@@ -360,8 +359,7 @@ public final class QueueAdministration {
     }
 
     private List<WorkQueue.Listed> all(HttpCall call) {
-        MetadataImage image = orProblem(services.metadata().known());
-        orProblem(QueueStateTopic.unsupported(image));
+        var _ = orProblem(services.metadata().known());
         return orProblem(orProblem(services.directory()).list(call.caller().now()).join());
     }
 

@@ -261,8 +261,7 @@ public final class QueueEndpoint {
     }
 
     /**
-     * @param listsDeleted optional, because older versions of the command line expect only numbers
-     *     in the response
+     * @param listsDeleted whether the response lists the dead letters whose records were deleted
      * @param only the records to redrive; null for all
      */
     private record RedriveRequest(

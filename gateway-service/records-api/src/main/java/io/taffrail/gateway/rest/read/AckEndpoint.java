@@ -58,16 +58,6 @@ public final class AckEndpoint {
      * @param window how many records it sends beyond the newest acknowledged one
      */
     ManualStream open(SubscribeOptions options, GroupOptions group, int window, Spool spool) {
-        short level = groups.subscriptions().image().featureLevel(RulesLevels.FEATURE);
-        if (level < RulesLevels.STREAM_RECEIPTS) {
-            throw new ProblemException(
-                    Problem.badRequest(
-                            "ack=manual on an HTTP stream requires %s level %d, but the cluster is at level %d: run taffrail cluster finalize-upgrade, or use a WebSocket"
-                                    .formatted(
-                                            RulesLevels.FEATURE,
-                                            RulesLevels.STREAM_RECEIPTS,
-                                            level)));
-        }
         return new ManualStream(
                 groups,
                 options,

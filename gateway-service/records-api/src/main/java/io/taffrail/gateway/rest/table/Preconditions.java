@@ -131,11 +131,4 @@ record Preconditions(List<String> match, List<String> noneMatch) {
                         + ", and the key may have a newer record there: retry when the transaction has completed",
                 true);
     }
-
-    static Problem problem(Rejection rejection) {
-        return rejection.reason() == ErrorCode.UNSUPPORTED_VERSION
-                ? new Problem(
-                        501, 501, "not-implemented", "Not implemented", rejection.message(), false)
-                : Problem.of(rejection);
-    }
 }

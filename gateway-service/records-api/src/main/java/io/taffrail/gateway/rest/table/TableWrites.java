@@ -310,7 +310,7 @@ public final class TableWrites {
                     switch (write.run().join()) {
                         case CallResult.Success<Outcome>(Outcome given) -> given;
                         case CallResult.Failure<Outcome>(Rejection why) ->
-                                throw new ProblemException(Preconditions.problem(why));
+                                throw new ProblemException(Problem.of(why));
                     };
             switch (outcome) {
                 case ConditionalWrite.Written(var replaced, int partition, var at) ->

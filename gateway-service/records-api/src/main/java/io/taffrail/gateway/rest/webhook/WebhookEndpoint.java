@@ -172,7 +172,6 @@ public final class WebhookEndpoint {
     private void put(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
         authorize(call, id, Operation.READ);
         var _ = orProblem(services.metadata().topic(id.topic()));
-        orProblem(QueueStateTopic.unsupported(services.metadata().image()));
         QueueAdministration.requireNotMirrored(services.metadata().image(), id.topic(), id.group());
         Webhook before = find(id);
         Put put =
@@ -201,16 +200,6 @@ public final class WebhookEndpoint {
                                 : List.of(
                                         Objects.requireNonNullElseGet(
                                                 put.secret, WebhookSecrets::generate)));
-        short level = services.metadata().image().featureLevel(RulesLevels.FEATURE);
-        if (webhook.hasUnderscoreInHost() && level < RulesLevels.NOTIFICATIONS) {
-            throw new ProblemException(
-                    Problem.badRequest(
-                            "a host with an underscore requires %s level %d, but the cluster is at level %d: raise the level, or use another host name"
-                                    .formatted(
-                                            RulesLevels.FEATURE,
-                                            RulesLevels.NOTIFICATIONS,
-                                            level)));
-        }
         Map<String, String> stored =
                 services.metadata().image().configs(ConfigResource.group(id.group()));
         List<ConfigChange> requested =

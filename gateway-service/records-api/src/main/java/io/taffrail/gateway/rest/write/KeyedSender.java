@@ -153,7 +153,7 @@ public final class KeyedSender {
                                 found.isPresent()
                                         ? CompletableFuture.completedFuture(
                                                 CallResult.of(found.get()))
-                                        : writes.write(current(hashes), write)))
+                                        : writes.write(hashes.scoped(), write)))
                 .thenApply(result -> result.map(written -> count(caller, write, written)));
     }
 
@@ -174,24 +174,18 @@ public final class KeyedSender {
                         legacy.thenRequest(found ->
                                 found.isPresent()
                                         ? CompletableFuture.completedFuture(legacy)
-                                        : writes.find(current(hashes))))
+                                        : writes.find(hashes.scoped())))
                 .thenApply(result -> {
                     result.accept(found -> found.ifPresent(_ -> onRepeated.run()), _ -> {});
                     return result;
                 });
     }
 
-    /** Below that feature level, gateways of earlier releases must also be able to find the key. */
-    private IdempotencyKey current(Hashes hashes) {
-        short level = topics.image().featureLevel(RulesLevels.FEATURE);
-        return level >= RulesLevels.SCOPED_IDEMPOTENCY_KEYS ? hashes.scoped() : hashes.legacy();
-    }
-
-    /** Finds what the request wrote before the feature level was raised. */
+    /** Reads stored data: the topic can still have the key under its legacy hash. */
     private CompletableFuture<CallResult<Optional<Written>>> findLegacy(
             CallerAccess caller, Hashes hashes) {
         CallResult<Optional<Written>> none = CallResult.of(Optional.empty());
-        if (current(hashes).equals(hashes.legacy())) {
+        if (hashes.scoped().equals(hashes.legacy())) {
             return CompletableFuture.completedFuture(none);
         }
         return writes.find(hashes.legacy())

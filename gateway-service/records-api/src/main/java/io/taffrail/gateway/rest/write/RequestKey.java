@@ -164,8 +164,8 @@ public final class RequestKey {
     /**
      * The hashes of a request.
      *
-     * @param scoped stored at {@link RulesLevels#SCOPED_IDEMPOTENCY_KEYS} and above
-     * @param legacy stored below that level; often identical
+     * @param scoped the one that is stored
+     * @param legacy only looked up, in the stored keys of an older cluster; often identical
      */
     record Hashes(IdempotencyKey scoped, IdempotencyKey legacy) {}
 

@@ -51,8 +51,6 @@ class SearchStreamTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 3})
     void failsIfTheTopicIsRecreatedDuringAWrite(int newRecords) {
-        cluster.apply(
-                new FeatureLevelChanged(RulesLevels.FEATURE, (short) RulesLevels.CURSOR_TOPIC_IDS));
         createTopic(3);
         var stream = stream();
         var out =

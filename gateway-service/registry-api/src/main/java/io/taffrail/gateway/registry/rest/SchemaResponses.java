@@ -74,7 +74,7 @@ final class SchemaResponses {
                         .query("referenceFormat", request.call().query("reference_format", ""))
                         .equalsIgnoreCase("qualified");
 
-        response.put("guid", request.registry().guidOf(schema).toString());
+        response.put("guid", schema.content().guid().toString());
         if (schema.type() != SchemaType.AVRO) {
             response.put("schemaType", schema.type().name());
         }

@@ -55,13 +55,13 @@ public final class ShareProtocol {
             case ShareRequest.Describe requested ->
                     turn.respondIfCurrent(
                             call.replyTo(requested),
-                            existing(requested.groupId(), turn).map(ShareGroup::describe));
+                            existing(requested.groupId()).map(ShareGroup::describe));
             case ShareRequest.Register requested ->
                     turn.respondIfCurrent(call.replyTo(requested), register(requested, turn));
             case ShareRequest.RemoveTopics requested ->
                     turn.respondIfCurrent(
                             call.replyTo(requested),
-                            existing(requested.groupId(), turn)
+                            existing(requested.groupId())
                                     .flatMap(ShareProtocol::empty)
                                     .map(group -> removeTopics(group, requested, turn)));
         }
@@ -75,7 +75,7 @@ public final class ShareProtocol {
     }
 
     /** Returns a rejection if a share group with that id cannot exist, or else null. */
-    private @Nullable Rejection validate(String groupId, Turn<GroupEntry> turn) {
+    private @Nullable Rejection validate(String groupId) {
         if (groupId.isEmpty()) {
             return new Rejection(ErrorCode.INVALID_GROUP_ID, "the group id is empty: set group.id");
         }
@@ -85,11 +85,11 @@ public final class ShareProtocol {
                         "group "
                                 + groupId
                                 + " is a consumer group, not a share group: use another group id")
-                : QueueStateTopic.unsupported(turn.image());
+                : null;
     }
 
-    private CallResult<ShareGroup> existing(String groupId, Turn<GroupEntry> turn) {
-        Rejection rejection = validate(groupId, turn);
+    private CallResult<ShareGroup> existing(String groupId) {
+        Rejection rejection = validate(groupId);
         ShareGroup group = find(groupId);
         if (rejection != null) {
             return CallResult.failure(rejection);
@@ -115,7 +115,7 @@ public final class ShareProtocol {
             return empty(before).map(ShareGroup::describe);
         }
         List<Topic> topics = merged(before, requested.topics(), turn.image());
-        Rejection rejection = validate(requested.groupId(), turn);
+        Rejection rejection = validate(requested.groupId());
         rejection =
                 rejection != null
                         ? rejection
@@ -157,7 +157,7 @@ public final class ShareProtocol {
         ShareGroup group = find(beat.groupId());
         Member before = group == null ? null : group.members.get(beat.memberId());
         ShareLimits allowed = limits.apply(beat.groupId());
-        Rejection rejection = validate(beat.groupId(), turn);
+        Rejection rejection = validate(beat.groupId());
         rejection = rejection != null ? rejection : validate(beat, group, before, allowed);
         if (rejection != null) {
             return CallResult.failure(rejection);

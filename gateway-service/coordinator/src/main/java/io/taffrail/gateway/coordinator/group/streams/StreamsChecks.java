@@ -25,13 +25,6 @@ final class StreamsChecks {
             @Nullable GroupMembership membership,
             StreamsSettings settings,
             Turn<GroupEntry> turn) {
-        short level = turn.image().featureLevel(RulesLevels.FEATURE);
-        if (level < RulesLevels.STREAMS_GROUPS && !beat.isLeave()) {
-            return new Rejection(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "streams groups require %1$s level %2$d, but the cluster is at level %3$d: upgrade all nodes, then run kafka-features upgrade --feature %1$s=%2$d"
-                            .formatted(RulesLevels.FEATURE, RulesLevels.STREAMS_GROUPS, level));
-        }
         StreamsGroup group = membership instanceof StreamsGroup ours ? ours : null;
         StreamsMember member = group == null ? null : MemberChecks.find(group, beat);
         Rejection rejection =

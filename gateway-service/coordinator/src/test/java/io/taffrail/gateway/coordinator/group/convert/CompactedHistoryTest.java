@@ -61,7 +61,7 @@ class CompactedHistoryTest {
     @ValueSource(longs = {1, 2, 3, 4})
     void soDoesAGroupThatChangesBetweenTheClassicAndStreamsProtocols(long seed) {
         var random = new Random(seed);
-        group.allowStreams();
+        group.createChangelog();
         for (int round = 0; round < 3; round++) {
             commit(MixedGroup.GROUP, random);
             ClassicConsumer classic = group.eager("c" + round);

@@ -62,11 +62,8 @@ final class MixedGroup {
         change(new TopicCreated(new TopicImage(TOPIC_ID, TOPIC, false, partitions(0, PARTITIONS))));
     }
 
-    /** Raises the level, and creates the changelog of {@code StreamThread}. */
-    void allowStreams() {
-        change(
-                new MetadataEvent.FeatureLevelChanged(
-                        RulesLevels.FEATURE, RulesLevels.STREAMS_GROUPS));
+    /** Creates the changelog of {@code StreamThread}. */
+    void createChangelog() {
         change(
                 new TopicCreated(
                         new TopicImage(new UUID(9, 9), "log", false, partitions(0, PARTITIONS))));

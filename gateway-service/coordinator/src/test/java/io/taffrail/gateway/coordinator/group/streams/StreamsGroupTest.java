@@ -60,7 +60,6 @@ class StreamsGroupTest {
 
     @BeforeEach
     void createTopics() {
-        change(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.STREAMS_GROUPS));
         create("in", 4);
         create("log", 4);
     }
@@ -333,14 +332,6 @@ class StreamsGroupTest {
 
         assertThat(shard.ask(new OffsetRequest.Fetch(GROUP, "a", a.epoch, null)).value())
                 .hasSize(1);
-    }
-
-    @Test
-    void nothingIsWrittenWhileOlderGatewaysCanRun() {
-        change(new FeatureLevelChanged(RulesLevels.FEATURE, (short) 10));
-
-        assertThat(a.join().rejection()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(shard.log()).isEmpty();
     }
 
     /** A step's entries can span batches, of which a takeover keeps only the first. */
