@@ -196,7 +196,6 @@ describe("the live connection", () => {
     expect(connection.status().isLost).toBe(true);
   });
 
-
   it("is lost soon after the socket has closed, unless another one is there by then", () => {
     subscribed();
     server.socket.tells({ type: "beat", timeMs: 1 });

@@ -47,6 +47,7 @@ it("the page of connectors is offered where the gateway knows Kafka Connect", ()
     onCluster: [...OPERATIONS],
     createsTopics: true,
     clusterId: null,
+    hasConnect: false,
   };
   const page = ENTRIES.find(({ to }) => to === "/connectors")!;
   expect([

@@ -1,6 +1,5 @@
 import type { AppendedRecord, PendingRecord, ScheduledRecord } from "./api.js";
 import { bufferSize } from "./credit.js";
-import { TaffrailError } from "./errors.js";
 import { type ClientOptions, Gateways } from "./gateways.js";
 import type { NewRecord } from "./new-record.js";
 import { type ProduceOptions, Producer } from "./producer.js";

@@ -199,6 +199,7 @@ export function topicDetail(name) {
   return {
     ...topic(name),
     partitionsById: partitionsOf(name),
+    allowed: ["READ", "WRITE", "CREATE", "DELETE", "ALTER", "DESCRIBE", "DESCRIBE_CONFIGS", "ALTER_CONFIGS"],
     groups: Object.fromEntries(
       readers.map((each) => {
         const { state, lagRecords, lagSeconds } = group(each);
@@ -309,6 +310,7 @@ export function transactions() {
 
 const behind = (at) => ({
   level: "warn",
+  type: "group_behind",
   what: `Group billing is ${Math.round(rate("lag", 42, at))} s behind and slower than its producers`,
   sinceMs: null,
   effect: "It consumes 8100 records/s, and producers write 9000 records/s.",
@@ -323,6 +325,7 @@ const problems = (at) => [
     ? [
         {
           level: "bad",
+          type: "partitions_offline",
           what: "2 partitions are offline",
           sinceMs: at - 240_000,
           effect: "They can be neither written nor read: no in-sync replica is up (audit.dlq.v3-0, audit.dlq.v3-1).",
@@ -332,6 +335,7 @@ const problems = (at) => [
         },
         {
           level: "bad",
+          type: "writes_refused",
           what: "Broker 5 is rejecting writes: the disk of /data/a is full",
           sinceMs: at - 95_000,
           effect:
@@ -342,6 +346,7 @@ const problems = (at) => [
         },
         {
           level: "warn",
+          type: "broker_down",
           what: "Broker 3 is down",
           sinceMs: at - 240_000,
           effect: "31 partitions have one fewer replica until it is back.",
@@ -351,6 +356,7 @@ const problems = (at) => [
         },
         {
           level: "warn",
+          type: "group_rebalances",
           what: "Group fraud-orders is rebalancing repeatedly: 12 times",
           sinceMs: at - 840_000,
           effect: "Its consumers pause at each rebalance; the oldest unread record is 4 min old.",
@@ -363,6 +369,7 @@ const problems = (at) => [
     : []),
   {
     level: "warn",
+    type: "replicas_behind",
     what: "Broker 5 is out of sync on 1 partition",
     sinceMs: at - 60_000,
     effect: "They have one fewer in-sync replica until it catches up.",
@@ -382,6 +389,7 @@ export function overview() {
       partition: Math.floor(chance(name) * 12),
       records: String(Math.round(rate("lag", 84_000, at) / (index * index * 3 + 1))),
       seconds: Math.round(rate("lag", 42, at) / (index * 2 + 1)),
+      members: group(name).members,
     }),
   );
   return {

@@ -29,7 +29,6 @@ export interface PartitionTarget {
 
 export const PLAN_CHANGED = 40_901;
 
-
 const withParameter = (path: string, parameter: string) => `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
 
 export function dryRun<P extends Planned>({ method, path, body }: Change): Promise<P> {

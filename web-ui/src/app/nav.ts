@@ -148,4 +148,4 @@ export const ENTRIES = SECTIONS.flatMap((section) => section.entries);
 
 /** Whether the page is available to this user on this cluster. */
 export const isOffered = ({ needs, isOfConnect }: Entry, session: Session): boolean =>
-  (needs === undefined || mayOnCluster(session, needs)) && (isOfConnect !== true || session.hasConnect === true);
+  (needs === undefined || mayOnCluster(session, needs)) && (isOfConnect !== true || session.hasConnect);

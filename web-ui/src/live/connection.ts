@@ -52,7 +52,7 @@ interface Frame {
   type?: string;
   data?: unknown;
   problem?: Problem;
-  /** In a heartbeat, the time until the next one. An older server omits it, and sends one every 5 s. */
+  /** In a heartbeat, the time until the next one. */
   everyMs?: number;
 }
 

@@ -48,6 +48,7 @@ const OPEN: Session = {
   onCluster: [...OPERATIONS],
   createsTopics: true,
   clusterId: null,
+  hasConnect: false,
 };
 
 /** Why the user was sent to sign in: `refused` by the provider, or `now`. The router removes it from the URL. */

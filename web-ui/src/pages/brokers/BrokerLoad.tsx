@@ -43,9 +43,7 @@ export function BrokerLoad({ id, series }: { id: string; series: Live<Series> })
   if (detail.data === undefined) return <Pending of={detail} rows={6} />;
   const { jvm } = detail.data;
   const requests = detail.data.requests?.toSorted((left, right) => rank(left) - rank(right));
-  const notMeasured = (
-    <Empty title="Not measured">The broker is not responding, or has just started.</Empty>
-  );
+  const notMeasured = <Empty title="Not measured">The broker is not responding, or has just started.</Empty>;
   const chart = (name: string, label: string, format: (value: number) => string, height: number) =>
     series.data === undefined ? (
       <Pending of={series} />

@@ -32,7 +32,7 @@ export function ProblemList({ problems, isLinked = true }: { problems: HealthPro
             <span className={styles.effect}>{problem.effect}</span>
           </p>
           <p className={styles.advice}>
-            {problem.advice} <a href={manualLink(BY_PROBLEM, problem.type ?? "")}>Learn more</a>
+            {problem.advice} <a href={manualLink(BY_PROBLEM, problem.type)}>Learn more</a>
           </p>
           {isLinked && <PageLink problem={problem} />}
         </li>

@@ -38,7 +38,7 @@ export function SubjectPage() {
   const { versions, compatibility } = subject.data;
   const present = versions.filter((version) => version.deleted !== true);
   const latest = present.at(-1);
-  const may = (operation: string) => topic.data?.allowed?.includes(operation) !== false;
+  const may = (operation: string) => topic.data?.allowed.includes(operation) !== false;
   const isEdited = edit === true || infer === true || versions.length === 0;
 
   return (

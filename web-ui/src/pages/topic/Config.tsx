@@ -53,9 +53,7 @@ export function Config() {
     >
       <Table
         label={`Settings of ${topic.name}`}
-        columns={
-          topic.allowed?.includes("ALTER_CONFIGS") === false ? SHOWN : [...SHOWN, changing(setEdited, isMirrored)]
-        }
+        columns={!topic.allowed.includes("ALTER_CONFIGS") ? SHOWN : [...SHOWN, changing(setEdited, isMirrored)]}
         count={found.length}
         rowAt={(index) => found[index]}
         keyAt={(index) => found[index]?.name ?? index}

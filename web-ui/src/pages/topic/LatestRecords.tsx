@@ -40,7 +40,7 @@ export function LatestRecords() {
     retry: false,
     structuralSharing: false,
   });
-  const mayWrite = !topic.internal && topic.mirror == null && topic.allowed?.includes("WRITE") !== false;
+  const mayWrite = !topic.internal && topic.mirror == null && topic.allowed.includes("WRITE");
   const records = lastOfEach(pages.data?.pages.flatMap((page) => page.records) ?? []);
   const shown = columnsOf(useDates(records));
   return (

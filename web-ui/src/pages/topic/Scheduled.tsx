@@ -82,7 +82,7 @@ export function Scheduled() {
   };
   // The table cuts off a long error.
   const firstFailed = records.find((record) => record.error !== null);
-  const mayCancel = topic.mirror == null && topic.allowed?.includes("WRITE") !== false;
+  const mayCancel = topic.mirror == null && topic.allowed.includes("WRITE");
   return (
     <Panel
       flush

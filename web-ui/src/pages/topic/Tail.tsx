@@ -23,7 +23,7 @@ const WORDS: Record<TailState, string> = { connecting: "connecting", live: "live
 /** Live records, newest first. Records that arrive too fast to display are counted instead. */
 export function Tail({ list }: { list: ListProps }) {
   const { name: topic, allowed } = useTopic();
-  const mayRead = allowed?.includes("READ") !== false;
+  const mayRead = allowed.includes("READ");
   const search = route.useSearch();
   const partition = search.partition === "*" ? undefined : search.partition;
   const buffer = useRef<TailBuffer>(new TailBuffer());

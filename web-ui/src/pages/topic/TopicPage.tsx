@@ -74,7 +74,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
   const showsRecords = useMatchRoute()({ to: "/topics/$topic/records" }) !== false;
   const [dialog, setDialog] = useState<"copy" | "csv" | "delete" | "grow" | "produce" | "purge" | null>(null);
   const compaction = compactionOf(Object.values(about.partitionsById));
-  const may = (operation: string) => about.allowed?.includes(operation) !== false;
+  const may = (operation: string) => about.allowed.includes(operation);
   const { mirror } = about;
   const tabs = useRef<HTMLElement>(null);
   const path = useLocation({ select: (location) => location.pathname });

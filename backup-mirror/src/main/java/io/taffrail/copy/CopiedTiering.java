@@ -3,7 +3,6 @@ package io.taffrail.copy;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -21,9 +20,7 @@ public final class CopiedTiering {
     private CopiedTiering() {}
 
     public static boolean isPossible(MetadataImage target) {
-        return target.featureLevel(RulesLevels.FEATURE) >= RulesLevels.TIERED_STORAGE
-                && target.brokers().stream()
-                        .allMatch(each -> TierConfigs.hasStore(target, each.id()));
+        return target.brokers().stream().allMatch(each -> TierConfigs.hasStore(target, each.id()));
     }
 
     /** Whether a broker setting is the default of one of the {@link #LIMITS}. */
@@ -33,8 +30,8 @@ public final class CopiedTiering {
 
     /** The note for a topic that cannot stay tiered. */
     public static String note(String topic) {
-        return "Topic %s is not tiered in the target, whose disks must hold all its records. Tiering needs %s on every broker, and %s level %d."
-                .formatted(topic, TierConfigs.URL, RulesLevels.FEATURE, RulesLevels.TIERED_STORAGE);
+        return "Topic %s is not tiered in the target, whose disks must hold all its records. Tiering needs %s on every broker."
+                .formatted(topic, TierConfigs.URL);
     }
 
     /**

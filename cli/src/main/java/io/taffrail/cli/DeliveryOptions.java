@@ -1,14 +1,12 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.plan.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;

@@ -13,7 +13,6 @@ import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
@@ -116,7 +115,7 @@ public final class Backup {
         requireStarted();
         repository.delete(Repository.keyOf(id, Kind.STARTED));
         repository.delete(Repository.keyOf(id, Kind.PROGRESS));
-        record(router, first, startedMs);
+        record(router, startedMs);
         return manifest;
     }
 
@@ -146,7 +145,7 @@ public final class Backup {
             try {
                 if (BackupConfigs.lastMs(before) < 0
                         && BackupConfigs.lastMs(router.metadata().image()) < 0) {
-                    record(router, before, 0);
+                    record(router, 0);
                 }
             } catch (CopyException unavailable) {
                 e.addSuppressed(unavailable);
@@ -155,14 +154,12 @@ public final class Backup {
         }
     }
 
-    private static void record(Router router, MetadataImage image, long lastMs) {
-        if (image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.BACKUPS) {
-            new Administration(router)
-                    .configure(
-                            ConfigResource.ALL_BROKERS,
-                            Map.of(BackupConfigs.LAST_MS, Long.toString(lastMs)),
-                            Set.of());
-        }
+    private static void record(Router router, long lastMs) {
+        new Administration(router)
+                .configure(
+                        ConfigResource.ALL_BROKERS,
+                        Map.of(BackupConfigs.LAST_MS, Long.toString(lastMs)),
+                        Set.of());
     }
 
     private MetadataImage connect() {

@@ -3,6 +3,7 @@ package io.taffrail.copy.backup;
 import io.taffrail.copy.CopiedReplicas;
 import io.taffrail.copy.CopiedTiering;
 import io.taffrail.copy.Names;
+import io.taffrail.copy.TargetLevel;
 import io.taffrail.copy.backup.Manifest.Topic;
 import io.taffrail.copy.kafka.Router.Metadata;
 import io.taffrail.copy.run.CopyException;
@@ -30,7 +31,6 @@ import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -102,12 +102,7 @@ public final class RestorePlan {
                 backup.topics().stream().anyMatch(topic -> isFinished(topic, topic.name()))
                         ? MetadataImage.EMPTY
                         : source;
-        short level = target.image().featureLevel(RulesLevels.FEATURE);
-        if (level < RulesLevels.BACKUPS) {
-            throw new CopyException(
-                    "A restore requires %s level %d, but the cluster is at level %d. Run `taffrail cluster finalize-upgrade`.",
-                    RulesLevels.FEATURE, RulesLevels.BACKUPS, level);
-        }
+        TargetLevel.require(target.image());
         clusterSettings.putAll(this.source.configs(ConfigResource.ALL_BROKERS));
         clusterSettings
                 .keySet()

@@ -122,7 +122,7 @@ public final class SocketConnections implements Connections {
         var versions = (ApiVersionsResponseData) send(selector, broker, request, (short) 3);
         if (versions.apiKeys().find(ApiCatalog.EXPORT_METADATA) == null) {
             throw new CopyException(
-                    "The broker at %s does not support backups, which need Taffrail 0.3.0 or later. To copy a Kafka cluster, see docs/guides/migrate-from-kafka.md.",
+                    "The broker at %s does not support backups, which need Taffrail. To copy a Kafka cluster, see docs/guides/migrate-from-kafka.md.",
                     broker);
         }
     }

@@ -275,7 +275,7 @@ final class AccessCopy {
 
         if (original == null) {
             if (options.withUsers()) {
-                primary.reportObstacle(problems::add, notes);
+                primary.reportObstacle(problems::add);
             }
             return;
         }

@@ -1,11 +1,11 @@
 package io.taffrail.copy.mirror;
 
+import io.taffrail.copy.TargetLevel;
 import io.taffrail.copy.kafka.Connections;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.function.Consumer;
 
 /**
@@ -30,7 +30,7 @@ record Clusters(
                 from,
                 new PublicCluster(target, run, "the target"),
                 router,
-                new Primary(from, new Router(source, run), router, run),
+                new Primary(from, new Router(source, run), run),
                 run,
                 new Notes(notes));
     }
@@ -38,12 +38,7 @@ record Clusters(
     /** Checks that the one can be mirrored into the other, and returns the target's metadata. */
     Router.Metadata connect() {
         Router.Metadata metadata = router.metadata();
-        short level = metadata.image().featureLevel(RulesLevels.FEATURE);
-        if (level < RulesLevels.MIRRORS) {
-            throw new CopyException(
-                    "A mirror requires %s level %d, but the target is at level %d. Upgrade it, and run `taffrail cluster finalize-upgrade`.",
-                    RulesLevels.FEATURE, RulesLevels.MIRRORS, level);
-        }
+        TargetLevel.require(metadata.image());
         if (source.awaitLayout().clusterId().equals(metadata.image().clusterId())) {
             throw new CopyException(
                     "The source and the target are the same cluster, %s. Specify the source with --source, and the target with -b.",

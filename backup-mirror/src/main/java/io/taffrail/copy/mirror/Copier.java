@@ -9,7 +9,6 @@ import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import io.taffrail.kernel.runtime.Moment;
 import java.io.IOException;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -215,9 +214,7 @@ final class Copier implements AutoCloseable {
     private void report() {
         Map<UUID, MirrorStatus> statuses = copies.statuses(run.now(), statusLog.read());
         Reporter as = reporter;
-        if (!Primary.isStandby(clusters.router().image())) {
-            statuses = withFirstProblem(statuses);
-        } else if (as != null) {
+        if (as != null) {
             statusLog.write(
                     as.mirrorId(),
                     new MirrorReport(
@@ -249,22 +246,6 @@ final class Copier implements AutoCloseable {
                 .describe(
                         "mirroring %d of the source's topics, %d records behind"
                                 .formatted(statuses.size(), lag));
-    }
-
-    /** Below the level of standbys there is no report, so the first partition stands in. */
-    private Map<UUID, MirrorStatus> withFirstProblem(Map<UUID, MirrorStatus> statuses) {
-        String sentence =
-                parts.parts().stream()
-                        .flatMap(part -> part.problems().stream())
-                        .findFirst()
-                        .orElse(null);
-        UUID first = statuses.keySet().stream().findFirst().orElse(null);
-        Map<UUID, MirrorStatus> all = new LinkedHashMap<>(statuses);
-        if (sentence != null && first != null) {
-            all.computeIfPresent(
-                    first, (_, status) -> status.orWith(new Problem(Problem.Kind.OTHER, sentence)));
-        }
-        return all;
     }
 
     @Override

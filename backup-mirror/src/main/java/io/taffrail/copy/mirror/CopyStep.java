@@ -495,8 +495,8 @@ final class CopyStep {
 
     private static void onWritten(Item item, RestoredBatches log, Written written) {
         item.mayContinue |= item.chunk == null;
-        // The target keeps the batches that it has. Below level 9 it does not say so, and a forced
-        // promotion writes its own to the schemas.
+        // The target keeps the batches that it has. A forced promotion also writes
+        // its own to the schemas.
         boolean mayBeForeign =
                 written.hasSkipped() || item.target.topic().equals(StateTopics.SCHEMAS);
         item.position =

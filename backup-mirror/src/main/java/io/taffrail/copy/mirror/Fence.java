@@ -55,8 +55,7 @@ final class Fence {
         Set<String> detached =
                 topics.stream()
                         .filter(topic ->
-                                Primary.isStandby(image)
-                                        && KeyedRecords.isAttached(topic, image)
+                                KeyedRecords.isAttached(topic, image)
                                         && KeyedRecords.mayLackRecords(
                                                 topic, statuses.get(topic.image().id())))
                         .map(MirroredTopic::name)
@@ -87,8 +86,7 @@ final class Fence {
                                             "Topic %s has been deleted in the target.",
                                             topic.name());
                                 }
-                                changes.add(
-                                        promotionOf(topic, image, detached.contains(topic.name())));
+                                changes.add(promotionOf(topic, detached.contains(topic.name())));
                             }
                             return new TopicChanges(router).configure(changes, isDryRun);
                         });
@@ -99,10 +97,7 @@ final class Fence {
         }
     }
 
-    private static Change promotionOf(MirroredTopic topic, MetadataImage image, boolean detaches) {
-        if (!Primary.isStandby(image)) {
-            return new Change(topic.name(), Map.of(), Set.of(MirrorConfigs.IN_PROGRESS));
-        }
+    private static Change promotionOf(MirroredTopic topic, boolean detaches) {
         Map<String, String> settings = new TreeMap<>();
         settings.put(MirrorConfigs.IN_PROGRESS, MirrorConfigs.promotionOf(topic.image()));
         if (detaches) {

@@ -142,7 +142,7 @@ public final class ForcedPromotion {
                 offset = chunk.endOffset();
             }
             ByteBuffer batch = margin.batchAt(offset, run.nowMs());
-            // Brokers reject one without an epoch, which an earlier release sends.
+            // Brokers reject one without an epoch.
             sent.wrap(batch, 0).partitionLeaderEpoch(0);
             endOffset = logs.restore(partition, batch);
         }

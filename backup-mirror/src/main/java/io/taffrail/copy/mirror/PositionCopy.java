@@ -7,7 +7,6 @@ import io.taffrail.copy.kafka.Leader;
 import io.taffrail.copy.kafka.Outcome;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.client.NodeAddress;
 import java.io.IOException;
@@ -283,9 +282,7 @@ final class PositionCopy {
         // After both clusters are read, so that no work after a promotion is taken for a
         // difference.
         var ends = new CopiedEnds(clusters, copies.views(), source.readMs());
-        if (clusters.router().image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.DRILLS) {
-            marks.add(pairs.stream().map(pair -> markOf(pair.name())).toList());
-        }
+        marks.add(pairs.stream().map(pair -> markOf(pair.name())).toList());
         for (Pair pair : pairs) {
             List<Commit> commits = commitsOf(pair, source.topics(), ends, result);
             if (!commits.isEmpty()) {

@@ -5,7 +5,6 @@ import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +26,7 @@ final class PromotedTopics {
     private final Notes notes;
     private final StatusLog log;
 
-    /** Below the level of standbys, a promotion leaves no mark. */
+    /** A topic can be stored as promoted without a mark. */
     private final Set<UUID> seen = new HashSet<>();
 
     /** The marks have been read since the target applied this index of its metadata log. */
@@ -67,8 +66,7 @@ final class PromotedTopics {
                         .map(PromotedTopics::drillMarkOf)
                         .toList();
         try {
-            if (!marks.isEmpty()
-                    && router.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.DRILLS) {
+            if (!marks.isEmpty()) {
                 log.writeMarks(marks, isDrill ? Long.valueOf(0) : null);
             }
         } catch (CopyException e) {

@@ -54,10 +54,7 @@ final class QueuePlan {
                 .forEach(foreign::add);
         wanted.forEach((group, values) -> {
             Map<String, String> marked = new TreeMap<>(values);
-            marked.remove(MirrorConfigs.SOURCE);
-            if (Primary.isStandby(target)) {
-                marked.put(MirrorConfigs.SOURCE, sourceClusterId);
-            }
+            marked.put(MirrorConfigs.SOURCE, sourceClusterId);
             if (!foreign.contains(group)) {
                 settings.addAll(changes(group, marked));
             }

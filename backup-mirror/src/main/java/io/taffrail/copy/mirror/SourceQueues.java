@@ -122,7 +122,7 @@ final class SourceQueues {
                         !each.getValue().isShareGroup() || !options.selectsGroup(each.getKey()));
         if (image == null) {
             if (options.withUsers()) {
-                clusters.primary().reportObstacle(read.problems()::add, clusters.notes());
+                clusters.primary().reportObstacle(read.problems()::add);
             }
             listed.forEach((name, group) -> readStartOffsets(name, group, topics, snapshot));
         } else {

@@ -179,12 +179,10 @@ final class StatusLog {
 
     /** For promoted topics. A mirror that reports them once more cannot replace these. */
     void writeFinal(Map<UUID, MirrorStatus> all) {
-        if (Primary.isStandby(router.image())) {
-            append(
-                    all.keySet(),
-                    id -> key(FINAL_STATUS, id),
-                    id -> Objects.requireNonNull(all.get(id)).encode());
-        }
+        append(
+                all.keySet(),
+                id -> key(FINAL_STATUS, id),
+                id -> Objects.requireNonNull(all.get(id)).encode());
     }
 
     void write(UUID mirrorId, MirrorReport report) {
@@ -192,16 +190,12 @@ final class StatusLog {
     }
 
     /**
-     * Below the level of standbys, only this process remembers them.
-     *
      * @param value null removes them
      */
     void writeMarks(List<UUID> ids, @Nullable Long value) {
         var number = new FieldWriter();
         number.number(value == null ? 0 : value);
-        if (Primary.isStandby(router.image())) {
-            append(ids, id -> key(MARK, id), _ -> value == null ? null : number.toBytes());
-        }
+        append(ids, id -> key(MARK, id), _ -> value == null ? null : number.toBytes());
         ids.forEach(id -> marks.compute(id, (_, _) -> value));
     }
 

@@ -16,7 +16,6 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +42,6 @@ class TopicPlanTest {
     private MetadataImage target = MetadataImage.EMPTY;
 
     TopicPlanTest() {
-        apply(
-                new MetadataEvent.FeatureLevelChanged(
-                        RulesLevels.FEATURE, RulesLevels.TIERED_STORAGE));
         apply(
                 new MetadataEvent.NodeRegistered(
                         new NodeImage(

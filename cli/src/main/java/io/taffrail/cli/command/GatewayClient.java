@@ -174,8 +174,10 @@ public final class GatewayClient {
             throws InterruptedException {
         String query = planned.query();
         String target = path.startsWith("/") ? path : clusterPath() + "/" + path;
-if (query.isEmpty() && !planned.isInteractive()) { return send(method, target, body); }
-String prefix = target + (path.contains("?") ? "&" : "?");
+        if (query.isEmpty() && !planned.isInteractive()) {
+            return send(method, target, body);
+        }
+        String prefix = target + (path.contains("?") ? "&" : "?");
         if (planned.isInteractive()) {
             JsonNode plan = send(method, prefix + "dry_run=true", body);
             planned.ask(

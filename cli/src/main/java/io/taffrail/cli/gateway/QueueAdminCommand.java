@@ -191,9 +191,9 @@ public final class QueueAdminCommand {
             throw new CommandFailure("--limit is " + limit + ". Use at least 1.");
         }
         // Reports a misspelled name as such.
-var _ = target.describe();
-Map<String, Object> request = new LinkedHashMap<>();
-request.put("list_deleted", true);
+        var _ = target.describe();
+        Map<String, Object> request = new LinkedHashMap<>();
+        request.put("list_deleted", true);
         Map<String, Integer> totals = new LinkedHashMap<>();
         List<JsonNode> deleted = new ArrayList<>();
         int left = limit;

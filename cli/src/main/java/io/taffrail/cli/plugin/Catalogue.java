@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What can be installed by name. {@code tools/pin-connect} resolves each entry into a resource
- * that lists its jars, so that an installation needs no dependency resolver.
+ * What can be installed by name. {@code tools/pin-connect} resolves each entry into a resource that
+ * lists its jars, so that an installation needs no dependency resolver.
  */
 enum Catalogue {
     POSTGRES("Debezium source for PostgreSQL", "BSD, MIT"),

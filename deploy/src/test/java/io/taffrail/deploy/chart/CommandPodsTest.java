@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pods that run the command line: mirrors and backups. */
 class CommandPodsTest {
@@ -127,29 +125,13 @@ class CommandPodsTest {
                 .isEqualTo("kept");
     }
 
-    /**
-     * With {@code --reuse-values}, an older release lacks the newer sections. Null removes them.
-     */
     @Test
-    void theValuesOfAnOlderReleaseGiveTheSameManifests(@TempDir Path directory) throws IOException {
+    void removedSectionsGiveTheSameManifests(@TempDir Path directory) throws IOException {
         Path values =
                 Files.writeString(
                         directory.resolve("values.yaml"),
                         "{backup: null, mirror: null, tieredStorage: null, networkPolicy: {enabled: true}}");
 
         assertThat(Chart.with(values)).isEqualTo(Chart.set("networkPolicy.enabled", true));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"backup", "mirror"})
-    void aCommandWithoutItsDefaultsIsRejected(String command, @TempDir Path directory)
-            throws IOException {
-        Path values =
-                Files.writeString(
-                        directory.resolve("values.yaml"),
-                        command + ": {enabled: true, options: null}");
-
-        assertThatThrownBy(() -> Chart.with(values))
-                .hasMessageContaining("use --reset-then-reuse-values");
     }
 }

@@ -6,9 +6,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pins stored references with the version -1, which earlier releases wrote, to the version that was
- * the latest at their position in the log. A soft delete rewrites a version, and compaction then
- * removes its original record. For such a version, the lower id counts as the earlier one.
+ * Reads stored data: pins references with the version -1, which earlier releases wrote, to the
+ * version that was the latest at their position in the log. A soft delete rewrites a version, and
+ * compaction then removes its original record. For such a version, the lower id counts as the
+ * earlier one.
  */
 final class LatestReferences {
 

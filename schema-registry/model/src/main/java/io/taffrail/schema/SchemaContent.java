@@ -67,7 +67,7 @@ public record SchemaContent(
                 ruleSet == null ? null : GuidInput.ofRules(ruleSet));
     }
 
-    /** The GUID of releases before 0.5.0, which hashed the JSON text of metadata and rules. */
+    /** Stored records can contain this GUID, which hashes the JSON text of metadata and rules. */
     public UUID legacyGuid() {
         return hash(metadata, ruleSet);
     }

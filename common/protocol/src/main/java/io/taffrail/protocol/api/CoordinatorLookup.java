@@ -6,7 +6,6 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import org.jspecify.annotations.Nullable;
 
 /** The coordinator of a key according to a metadata image, or the reason why there is none. */

@@ -1,10 +1,7 @@
 package io.taffrail.protocol.api;
 
-import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -70,8 +67,7 @@ public final class FindCoordinatorHandler implements ApiHandler {
     private static @Nullable String topicOf(byte kind) {
         return switch (kind) {
             case CoordinatorPartitioner.GROUP -> CoordinatedTopics.CONSUMER_OFFSETS;
-            case CoordinatorPartitioner.TRANSACTION ->
-                     CoordinatedTopics.TRANSACTION_STATE;
+            case CoordinatorPartitioner.TRANSACTION -> CoordinatedTopics.TRANSACTION_STATE;
             default -> null;
         };
     }

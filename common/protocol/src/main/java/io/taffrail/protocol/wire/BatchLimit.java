@@ -3,8 +3,6 @@ package io.taffrail.protocol.wire;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.NodeMemory;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.nio.ByteBuffer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,8 +39,8 @@ public record BatchLimit(long roomBytes, long bytesMax) {
 
     /** Call it last, because a request's tags must ascend. */
     public void addTo(Message request) {
-            var value = ByteBuffer.allocate(FIELD_BYTES).putLong(roomBytes).putLong(bytesMax);
-            request.unknownTaggedFields().add(new RawTaggedField(TAG, value.array()));
+        var value = ByteBuffer.allocate(FIELD_BYTES).putLong(roomBytes).putLong(bytesMax);
+        request.unknownTaggedFields().add(new RawTaggedField(TAG, value.array()));
     }
 
     public static BatchLimit of(Message request) {

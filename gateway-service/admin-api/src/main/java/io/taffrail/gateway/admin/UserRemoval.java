@@ -1,13 +1,9 @@
 package io.taffrail.gateway.admin;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.clusterclient.AccessAdmin;
-import io.taffrail.gateway.clusterclient.CallResult;
-import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.Acl;
-import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.Creator;
 import io.taffrail.kernel.access.Principal;
@@ -16,12 +12,9 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * The resources that are removed with a user.

@@ -134,13 +134,12 @@ public final class UsersController {
         PlanRequest.ofThread().confirm(() -> removal.plan(salts(user)));
         Accounts accounts = cluster.accounts();
         Caller caller = cluster.caller().caller();
-            long deletedMs = access.account(user).deletedMs();
-            cluster.execute(
-                    accounts.change(
-                            caller, new AccessChange.DeleteUser(user, removal.removesAcls())),
-                    image ->
-                            image.access().account(user).deletedMs() != deletedMs
-                                    && image.access().credentials(user).isEmpty());
+        long deletedMs = access.account(user).deletedMs();
+        cluster.execute(
+                accounts.change(caller, new AccessChange.DeleteUser(user, removal.removesAcls())),
+                image ->
+                        image.access().account(user).deletedMs() != deletedMs
+                                && image.access().credentials(user).isEmpty());
         return ResponseEntity.noContent().build();
     }
 

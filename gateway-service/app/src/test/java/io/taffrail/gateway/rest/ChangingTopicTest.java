@@ -1,22 +1,31 @@
 package io.taffrail.gateway.rest;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.app.GatewayConfig;
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.idempotency.IdempotencyKey;
+import io.taffrail.gateway.idempotency.IdempotencyPartitions;
+import io.taffrail.gateway.idempotency.IdempotentWrites;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.gateway.transaction.TransactionPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,11 +46,6 @@ class ChangingTopicTest {
     @AfterAll
     static void stop() {
         gateway.close();
-    }
-
-    @BeforeEach
-    void raiseLevel() {
-        setLevel(RulesLevels.SCOPED_IDEMPOTENCY_KEYS);
     }
 
     @ParameterizedTest
@@ -120,12 +124,21 @@ class ChangingTopicTest {
     }
 
     @Test
-    void aKeyThatWasStoredAtAnEarlierLevelIsFound() throws Exception {
-        setLevel(RulesLevels.TRANSACTIONS);
-        HttpResponse<String> first = transaction("three", "upgraded");
-        raiseLevel();
+    void aKeyThatIsStoredUnderItsLegacyHashIsFound() throws Exception {
+        gateway.cluster().addTopic("upgraded", 1);
+        MessageDigest request = digest("POST", "/transactions", "", "application/json");
+        request.update("{\"records\":[{\"topic\":\"upgraded\",\"value\":1}]}".getBytes(UTF_8));
+        var legacy =
+                new IdempotencyKey(
+                        IdempotencyKey.hash(digest("User:ANONYMOUS", "", "three")),
+                        IdempotencyKey.hash(request));
+        var record =
+                new NewRecord(null, "1".getBytes(UTF_8), List.of(), 0, System.currentTimeMillis());
+        assertThat(keyedWrites().write(legacy, AtomicWrite.of("upgraded", List.of(record))).join())
+                .isInstanceOf(CallResult.Success.class);
 
-        assertThat(transaction("three", "upgraded").body()).isEqualTo(first.body());
+        assertThat(transaction("three", "upgraded").headers().firstValue("Idempotency-Replayed"))
+                .contains("true");
         assertThat(transaction("three", "upgraded", "upgraded").statusCode()).isEqualTo(422);
         assertThat(committedCount("upgraded")).isOne();
     }
@@ -139,8 +152,27 @@ class ChangingTopicTest {
                 "/transactions", "{\"records\":[" + records + "]}", "Idempotency-Key", key);
     }
 
-    private static void setLevel(short level) {
-        gateway.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, level));
+    private static MessageDigest digest(String... texts) {
+        MessageDigest digest = IdempotencyKey.digest();
+        for (String text : texts) {
+            digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, text.length()));
+            digest.update(text.getBytes(UTF_8));
+        }
+        return digest;
+    }
+
+    private static IdempotentWrites keyedWrites() {
+        return new IdempotentWrites(
+                bean(TransactionPorts.class),
+                gateway.cluster(),
+                gateway.cluster(),
+                bean(IdempotencyPartitions.class),
+                gateway.cluster().linked().keyedWrites(),
+                bean(GatewayConfig.class).nodeId());
+    }
+
+    private static <T> T bean(Class<T> type) {
+        return gateway.beans(type).iterator().next();
     }
 
     private static void recreate(String topic) {

@@ -7,8 +7,6 @@ import io.taffrail.gateway.app.SecuredGateway;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;

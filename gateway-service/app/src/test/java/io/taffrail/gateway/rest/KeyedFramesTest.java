@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.ws.SocketProbe;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

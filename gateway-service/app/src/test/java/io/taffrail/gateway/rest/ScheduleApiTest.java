@@ -8,8 +8,6 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterAdmin;
 import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;

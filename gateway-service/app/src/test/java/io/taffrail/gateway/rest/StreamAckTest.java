@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.kernel.metadata.Endpoint;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Iterator;

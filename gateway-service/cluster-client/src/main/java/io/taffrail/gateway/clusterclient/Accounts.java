@@ -5,8 +5,6 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 

@@ -32,13 +32,11 @@ public interface BrokerProbe {
     CompletableFuture<CallResult<BrokerCounters>> counters(
             int brokerId, long knownStamp, @Nullable String topic);
 
-    /**
-     * The writes that the broker currently rejects, and why. 
-     */
+    /** The writes that the broker currently rejects, and why. */
     CompletableFuture<CallResult<List<RejectedWrites>>> rejectedWrites(int brokerId);
 
     /**
-     * The broker's compaction status. 
+     * The broker's compaction status.
      *
      * @param topic the topic whose logs to report; null for the logs that currently cannot be
      *     compacted
@@ -46,30 +44,30 @@ public interface BrokerProbe {
     CompletableFuture<CallResult<BrokerCompaction>> compaction(
             int brokerId, @Nullable String topic);
 
-    /** The broker's problems with object storage.  */
+    /** The broker's problems with object storage. */
     CompletableFuture<CallResult<BrokerTieringResponse>> tiering(int brokerId);
 
     /**
-     * The broker's JVM and request times. 
+     * The broker's JVM and request times.
      *
      * @param includesLogs whether to add the size of each replica
      */
     CompletableFuture<CallResult<BrokerStats>> stats(int brokerId, boolean includesLogs);
 
-    /** What has used the broker's disks.  */
+    /** What has used the broker's disks. */
     CompletableFuture<CallResult<DiskActivitiesResponse>> diskActivities(int brokerId);
 
     /** What the groups in {@code retention.groups} hold in the partitions that the broker leads. */
     CompletableFuture<CallResult<HeldRecordsResponse>> heldRecords(int brokerId);
 
-    /** What the broker's retention has deleted.  */
+    /** What the broker's retention has deleted. */
     CompletableFuture<CallResult<ExpiredOffsetsResponse>> expiredOffsets(
             int brokerId, ExpiredOffsetsRequest request);
 
-    /** Queries a gateway in the same way.  */
+    /** Queries a gateway in the same way. */
     CompletableFuture<CallResult<GatewayNoticesResponse>> notices(int gatewayId);
 
-    /** Counts, lists, adopts or removes stray logs.  */
+    /** Counts, lists, adopts or removes stray logs. */
     CompletableFuture<CallResult<StrayLogsResponse>> strays(int brokerId, StrayLogsRequest request);
 
     /** The progress of the partition's replicas, as reported by its current leader. */

@@ -82,12 +82,14 @@ public interface PartitionReader {
 
     /**
      * The largest timestamp in the block of an uploaded offset, or else in its batch, or -1. It
-     * transfers no records, and fails with UNSUPPORTED_VERSION if this reader cannot estimate times.
+     * transfers no records, and fails with UNSUPPORTED_VERSION if this reader cannot estimate
+     * times.
      */
     default CompletableFuture<CallResult<Long>> estimatedTime(
             TopicPartition partition, long offset) {
         return CompletableFuture.completedFuture(
-                CallResult.failure(ErrorCode.UNSUPPORTED_VERSION, "this reader estimates no times"));
+                CallResult.failure(
+                        ErrorCode.UNSUPPORTED_VERSION, "this reader estimates no times"));
     }
 
     private static CompletableFuture<Map<TopicPartition, CallResult<Long>>> ofEach(

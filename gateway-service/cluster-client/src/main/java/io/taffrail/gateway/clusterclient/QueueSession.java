@@ -2,10 +2,7 @@ package io.taffrail.gateway.clusterclient;
 
 import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueCommand;
-import io.taffrail.protocol.wire.QueueCommand.Action;
-import io.taffrail.protocol.wire.QueueResult;
 import io.taffrail.protocol.wire.WorkerSession;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -4,7 +4,6 @@ import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.OffsetToken;
 import java.util.Comparator;
@@ -48,7 +47,7 @@ public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, Str
         Map<String, String> ids = new HashMap<>();
         for (TopicPartition partition : nextOffsets.keySet()) {
             TopicImage topic = image.topic(partition.topic());
-            if (topic != null ) {
+            if (topic != null) {
                 ids.computeIfAbsent(topic.name(), _ -> shortId(topic.id()));
             }
         }

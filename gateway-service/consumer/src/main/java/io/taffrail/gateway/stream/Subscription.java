@@ -117,7 +117,7 @@ public final class Subscription {
         cursor.topicId = topicId;
         String topic = cursor.partition.topic();
         String shortId = ResumeToken.shortId(topicId);
-        if ( !shortId.equals(shortTopicIds.get(topic))) {
+        if (!shortId.equals(shortTopicIds.get(topic))) {
             Map<String, String> all = new HashMap<>(shortTopicIds);
             all.put(topic, shortId);
             shortTopicIds = Map.copyOf(all);

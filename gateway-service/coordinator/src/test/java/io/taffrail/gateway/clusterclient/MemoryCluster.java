@@ -52,9 +52,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A controller, a broker and a gateway's link and coordinators: the production code, on an
- * in-memory network and disk.  The methods of the client interfaces send
- * real requests; the other methods prepare or inspect the cluster, and return once every node has
- * seen the change.
+ * in-memory network and disk. The methods of the client interfaces send real requests; the other
+ * methods prepare or inspect the cluster, and return once every node has seen the change.
  */
 public final class MemoryCluster extends MemoryFaults
         implements ClusterMetadata,
@@ -141,7 +140,9 @@ public final class MemoryCluster extends MemoryFaults
         this.settings.putAll(settings);
         controller = new MemoryController(loops, network, this.settings, history);
         apply(new MetadataEvent.ClusterCreated("memory-cluster-id"));
-        apply(new MetadataEvent.FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SUPPORTED.max()));
+        apply(
+                new MetadataEvent.FeatureLevelChanged(
+                        RulesLevels.FEATURE, RulesLevels.SUPPORTED.max()));
         addBroker(1);
         gateway = new MemoryCoordinators(gatewayId, this.settings, rules, loops, network);
         linked = gateway.cluster();

@@ -3,7 +3,6 @@ package io.taffrail.gateway.alerts;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.GatewayNoticesResponse;
 import io.taffrail.protocol.wire.GatewayNoticesResponse.Notice;
@@ -69,10 +68,7 @@ public final class ClusterNotices {
     public synchronized Observation observe() {
         MetadataImage image = images.get();
         List<Integer> peers =
-                 image.gateways().stream()
-                                .map(NodeImage::id)
-                                .filter(id -> id != nodeId)
-                                .toList();
+                image.gateways().stream().map(NodeImage::id).filter(id -> id != nodeId).toList();
         if (clock.stopwatchMs() >= nextPollMs) {
             poll(peers);
             nextPollMs = clock.stopwatchMs() + AGE_MS_MAX;

@@ -136,8 +136,7 @@ final class ClusterFindings {
                             Page.of("brokers")));
         }
         var image = facts.tally().image();
-        if ( image.nodes().stream().filter(node -> node.role() == NodeRole.BROKER).count()
-                        < 2) {
+        if (image.nodes().stream().filter(node -> node.role() == NodeRole.BROKER).count() < 2) {
             return;
         }
         for (var override : ClusterSettings.overrides(image)) {

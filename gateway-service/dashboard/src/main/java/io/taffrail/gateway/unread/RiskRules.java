@@ -64,7 +64,8 @@ record RiskRules(MetadataImage image, EffectiveConfigs configs, long nowMs) {
                                 backlog,
                                 setting + "=" + limitMs,
                                 leftMs,
-                                !hold.holds(backlog.group()) && RetentionHold.canName(backlog.group())
+                                !hold.holds(backlog.group())
+                                                && RetentionHold.canName(backlog.group())
                                         ? holdCommand(backlog, oldestMs)
                                         : unlimited(topic, setting)));
     }

@@ -65,11 +65,11 @@ public final class UnreadWatch {
         if (image.gateways().isEmpty()) {
             return;
         }
-            if (!outbox.isFull()) {
-                feed.next(image).forEach(range -> accept(image, range));
-                losses.check(sources.metadata().image());
-            }
-            outbox.send(sources.metadata().image(), sources.clock().stopwatchMs());
+        if (!outbox.isFull()) {
+            feed.next(image).forEach(range -> accept(image, range));
+            losses.check(sources.metadata().image());
+        }
+        outbox.send(sources.metadata().image(), sources.clock().stopwatchMs());
         if (sources.clock().stopwatchMs() >= nextRisksMs) {
             checkRisks(sources.metadata().image());
             nextRisksMs =

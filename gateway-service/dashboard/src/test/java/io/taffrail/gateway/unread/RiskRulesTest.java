@@ -12,7 +12,6 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +25,7 @@ class RiskRulesTest {
     private static final TopicImage TOPIC = new TopicImage(new UUID(1, 2), "t", false, List.of());
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
-    private MetadataImage image =
-            MetadataImage.EMPTY;
+    private MetadataImage image = MetadataImage.EMPTY;
 
     private void set(String name, Object value) {
         image =

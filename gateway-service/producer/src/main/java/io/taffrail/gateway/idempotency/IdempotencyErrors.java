@@ -15,9 +15,7 @@ final class IdempotencyErrors {
                 "another request with this Idempotency-Key is in progress: retry in a second to get its response");
     }
 
-    /**
-     * The result of a lookup for an unused key.
-     */
+    /** The result of a lookup for an unused key. */
     static Rejection unused() {
         return new Rejection(ErrorCode.INVALID_REQUEST, "no request has used this Idempotency-Key");
     }

@@ -10,7 +10,6 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.wire.KeyedOutcome;

@@ -11,7 +11,6 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.KeyedOutcome;

@@ -11,7 +11,6 @@ import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Scheduler;
@@ -120,7 +119,8 @@ public final class ConditionalProducer {
                                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                 "topic " + partition.topic() + " was deleted during the write"));
             }
-            AppendCondition current = (attempts.isUncertain() ? condition.repeated() : condition).inTopic(topicId);
+            AppendCondition current =
+                    (attempts.isUncertain() ? condition.repeated() : condition).inTopic(topicId);
             return writer.appendIf(partition, batch, current, limits.requestTimeoutMs())
                     .thenCompose(response ->
                             response.fold(

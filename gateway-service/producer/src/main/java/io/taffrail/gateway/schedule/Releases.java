@@ -11,7 +11,6 @@ import io.taffrail.gateway.transaction.ClaimingProducer;
 import io.taffrail.gateway.transaction.ClaimingProducer.Failure;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
@@ -373,7 +372,7 @@ final class Releases {
             return;
         }
         List<RecordHeader> mark =
-                areReleasesMarked() ? ScheduledRecord.releaseHeaders() : List.of();
+                ScheduledRecord.releaseHeaders();
         long position = log.position();
         var claim =
                 new Tombstones(

@@ -96,8 +96,6 @@ class ExactlyOnceTest {
     void eachRecordIsWrittenOnceAtTheReportedPosition(long seed) {
         var random = new Random(seed);
         try (var gateways = new Gateways(random, 0.1)) {
-            if (seed % 2 == 0) {
-            }
             if (seed % 5 != 0) {
                 gateways.addKeyPartitions();
             }

@@ -9,8 +9,6 @@ import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.wire.AppendCondition;
@@ -70,7 +68,7 @@ class ConditionalProducerTest {
                 };
         send(writer);
 
-        assertThat(sent).containsExactly( cluster.image().topic(PRICES.topic()).id());
+        assertThat(sent).containsExactly(cluster.image().topic(PRICES.topic()).id());
     }
 
     private CallResult<AppendOutcome> send(ConditionalWriter writer) {

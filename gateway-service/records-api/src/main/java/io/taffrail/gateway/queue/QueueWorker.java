@@ -317,7 +317,9 @@ public final class QueueWorker {
         return unchecked
                 .settle(receipts, action, millis, reason)
                 .thenApply(response -> {
-                    if (response instanceof CallResult.Success<List<QueueResult>>(var results) && results.contains(QueueResult.DONE)) { hasFoundQueue = true;
+                    if (response instanceof CallResult.Success<List<QueueResult>>(var results)
+                            && results.contains(QueueResult.DONE)) {
+                        hasFoundQueue = true;
                     }
                     return response;
                 });

@@ -20,7 +20,6 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Retries;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,8 +64,8 @@ public final class WebhookDefinitions {
         List<ConfigChange> all =
                 new ArrayList<>(QueueCreation.replaceRemovals(requested, defaults(image)));
         // A chosen limit that equals the stored default must be told from it.
-        if ( requested.stream()
-                        .noneMatch(each -> each.name().equals(ShareConfigs.EXTENDED_RETRIES))) {
+        if (requested.stream()
+                .noneMatch(each -> each.name().equals(ShareConfigs.EXTENDED_RETRIES))) {
             String usual = Integer.toString(Retries.WEBHOOK_DEFAULTS.attemptsMax());
             requested.stream()
                     .filter(each ->

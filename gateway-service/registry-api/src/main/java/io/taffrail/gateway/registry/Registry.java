@@ -10,7 +10,6 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
@@ -106,9 +105,7 @@ public final class Registry implements AutoCloseable {
 
     /** Writes one version at a time, so that no batch is too large. Runs on the loop. */
     private void recordPins() {
-        if (isRecordingPins
-                || !isRead
-                || image.withPinsToRecord().isEmpty()) {
+        if (isRecordingPins || !isRead || image.withPinsToRecord().isEmpty()) {
             return;
         }
         isRecordingPins = true;

@@ -8,8 +8,6 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryEntry.SchemaWritten;
 import io.taffrail.schema.SchemaReference;

@@ -12,7 +12,7 @@ public interface ParsedSchema {
     /** The stored text. Schemas that differ only in formatting have the same text. */
     String text();
 
-    /** The text that releases before 0.5.0 stored for this schema. */
+    /** The text under which older stored data has this schema. */
     default String legacyText() {
         return text();
     }

@@ -67,7 +67,7 @@ public final class GroupSimulation {
         network.delay((1 + random.nextInt(20)) * MS);
         ownership = new SimOwnership(scheduler, new Random(random.nextLong()), partitions);
         if (isStreams) {
-            ownership.allowStreams(partitions);
+            ownership.createChangelog(partitions);
         }
         log = new SimCoordinatorLog(scheduler, network, new Random(random.nextLong()), checker);
         ownership.follow(

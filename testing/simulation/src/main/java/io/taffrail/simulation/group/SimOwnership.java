@@ -13,7 +13,6 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.simulation.cluster.SimScheduler;
 import java.util.ArrayList;
@@ -65,10 +64,7 @@ final class SimOwnership {
         apply(new TopicCreated(topic(ORDERS_ID, ORDERS, partitions)));
     }
 
-    void allowStreams(int partitions) {
-        apply(
-                new MetadataEvent.FeatureLevelChanged(
-                        RulesLevels.FEATURE, RulesLevels.STREAMS_GROUPS));
+    void createChangelog(int partitions) {
         apply(new TopicCreated(topic(new UUID(5, 3), SimStreamThread.CHANGELOG, partitions)));
     }
 

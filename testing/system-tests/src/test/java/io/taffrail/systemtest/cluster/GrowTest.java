@@ -170,9 +170,6 @@ class GrowTest {
         GrowingNode first = nodes.get(0);
         first.stop();
         first.up("--cluster");
-        if (run(first, "cluster finalize-upgrade --dry-run").contains("from level 5")) {
-            assertThat(attempt(first, "cluster rebalance").output()).contains("finalize-upgrade");
-        }
         assertThat(run(first, "cluster finalize-upgrade --dry-run"))
                 .contains("would raise taffrail.rules from level");
         assertThat(run(first, "cluster finalize-upgrade"))

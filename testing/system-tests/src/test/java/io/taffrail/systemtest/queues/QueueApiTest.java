@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.systemtest.SecuredNode;
 import io.taffrail.systemtest.TaffrailCommand;
@@ -29,12 +28,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FeatureUpdate;
-import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
@@ -44,8 +39,6 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -631,43 +624,23 @@ class QueueApiTest {
         call(404, "GET " + queue, "");
     }
 
-    /** Below the feature level of worker sessions, the gateway tracks the locks. */
-    @ParameterizedTest
-    @ValueSource(shorts = {RulesLevels.QUEUES, RulesLevels.WORKER_SESSIONS})
-    void aSocketKeepsItsRecordAfterAnInvalidSettlementAndSurvivesDroppedLocks(short level)
-            throws Exception {
-        setLevel(level, UpgradeType.SAFE_DOWNGRADE);
-        try {
-            String queue = topic("level-" + level, "0");
-            call(201, "PUT " + queue, "{'configs':{'share.retry.backoff.ms':0}}");
-            var worker = new Frames(queue + "/ws?limit=2&lock=1h");
-            worker.next("records");
-            call(200, "PUT " + queue, "{'configs':{'share.ordering':'key'}}");
-            JsonNode again = worker.next("records").at("/records/0");
-            assertThat(again.get("delivery_count").asInt()).isOne();
+    @Test
+    void aSocketKeepsItsRecordAfterAnInvalidSettlementAndSurvivesDroppedLocks() {
+        String queue = topic("dropped", "0");
+        call(201, "PUT " + queue, "{'configs':{'share.retry.backoff.ms':0}}");
+        var worker = new Frames(queue + "/ws?limit=2&lock=1h");
+        worker.next("records");
+        call(200, "PUT " + queue, "{'configs':{'share.ordering':'key'}}");
+        JsonNode again = worker.next("records").at("/records/0");
+        assertThat(again.get("delivery_count").asInt()).isOne();
 
-            worker.send(receipts(again, ",'type':'reject','reason':'" + "x".repeat(501) + "'"));
-            assertThat(worker.next("rejected").at("/results/0/status").asString())
-                    .isEqualTo("failed");
-            Stream.of("1", "2")
-                    .forEach(value -> call(201, "POST /topics/level-" + level + "/records", value));
-            worker.next("records");
-            worker.socket.abort();
-            awaitCount(queue, "ready", 3);
-            assertThat(fields(receive(queue, ""), "delivery_count")).containsExactly("2", "2", "1");
-        } finally {
-            setLevel(RulesLevels.SUPPORTED.max(), UpgradeType.UPGRADE);
-        }
-    }
-
-    private static void setLevel(short level, UpgradeType type) throws Exception {
-        try (var admin = Admin.create(kafka())) {
-            admin.updateFeatures(
-                            Map.of(RulesLevels.FEATURE, new FeatureUpdate(level, type)),
-                            new UpdateFeaturesOptions())
-                    .all()
-                    .get();
-        }
+        worker.send(receipts(again, ",'type':'reject','reason':'" + "x".repeat(501) + "'"));
+        assertThat(worker.next("rejected").at("/results/0/status").asString()).isEqualTo("failed");
+        Stream.of("1", "2").forEach(value -> call(201, "POST /topics/dropped/records", value));
+        worker.next("records");
+        worker.socket.abort();
+        awaitCount(queue, "ready", 3);
+        assertThat(fields(receive(queue, ""), "delivery_count")).containsExactly("2", "2", "1");
     }
 
     @Test

@@ -55,8 +55,7 @@ final class ClusterProvider implements AuthenticationProvider {
 
     /** Asynchronous, so that no request waits for it, and limited to one attempt a minute. */
     private void recordUse(ApiKey key) {
-        boolean isDue =
-                clock.nowMs() - key.lastUsedMs() >= USE_RECORDED_EVERY_MS ;
+        boolean isDue = clock.nowMs() - key.lastUsedMs() >= USE_RECORDED_EVERY_MS;
         if (isDue && beingRecorded.add(key.id())) {
             var unused =
                     accounts.change(

@@ -30,10 +30,9 @@ public final class ClusterSecret {
 
     private final @Nullable String fileSecret;
     private final Accounts accounts;
-    
 
-/** Verifies no token, and is used until the cluster has a secret. */
-private final String placeholder;
+    /** Verifies no token, and is used until the cluster has a secret. */
+    private final String placeholder;
 
     private ClusterSecret(@Nullable String fileSecret, Accounts accounts) {
         this.fileSecret = fileSecret;
@@ -75,10 +74,7 @@ private final String placeholder;
 
     /** Creates the cluster's secret if it has none yet. */
     String forSigning() {
-        boolean isMissing =
-                fileSecret == null
-                        && accounts.users().tokenSecret() == null
-                        ;
+        boolean isMissing = fileSecret == null && accounts.users().tokenSecret() == null;
         if (isMissing
                 && !accounts.changeAndAwait(
                         Caller.anonymous(""),

@@ -93,8 +93,7 @@ final class GroupClaims {
         }
         // Clients can still hold tokens whose list was shortened. One from an API key is accepted,
         // because a new one would have the same groups.
-        if (kind == Origin.Kind.EXTERNAL
-                && !names.contains(TokenGroups.COMPLETE)) {
+        if (kind == Origin.Kind.EXTERNAL && !names.contains(TokenGroups.COMPLETE)) {
             throw new CredentialsExpiredException(
                     "the token was issued before an upgrade, and may lack some of the user's groups: request a new one");
         }

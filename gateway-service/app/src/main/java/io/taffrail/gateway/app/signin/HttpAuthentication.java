@@ -93,7 +93,7 @@ public final class HttpAuthentication {
 
     /** Identifies the caller in requests that this gateway forwards to other gateways. */
     public CallerProofs proofs() {
-        return caller -> isEnabled()  ? forwardedCallers().of(caller) : null;
+        return caller -> isEnabled() ? forwardedCallers().of(caller) : null;
     }
 
     private ForwardedCallerProvider forwardedCallers() {

@@ -121,7 +121,7 @@ final class SessionCookies implements SecurityContextRepository {
     void delete(HttpServletRequest request, HttpServletResponse response) {
         UserAuthentication user = user(request);
         String session = user == null ? "" : user.credential().origin().session();
-        if (user != null && !session.isEmpty() ) {
+        if (user != null && !session.isEmpty()) {
             String name = user.getName();
             boolean isRevoked =
                     accounts.changeAndAwait(

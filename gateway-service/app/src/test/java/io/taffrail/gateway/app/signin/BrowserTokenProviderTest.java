@@ -8,8 +8,6 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -208,11 +206,8 @@ class BrowserTokenProviderTest {
 
     @Test
     void tokensForOtherRecordsHaveOtherIdempotencyKeys() throws Exception {
-        var cluster = secured.gateway().cluster();
-        cluster.apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.TRANSACTIONS));
-        String stored = sendOnce("c3", "before").body();
-        cluster.apply(
-                new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SCOPED_IDEMPOTENCY_KEYS));
+        // The legacy hash of a token's key is that of its user's key.
+        String stored = sendOnce(SecuredGateway.basic("shop"), "c3", "before").body();
 
         HttpResponse<String> first = sendOnce("c4", "after");
 
@@ -227,12 +222,17 @@ class BrowserTokenProviderTest {
     private static HttpResponse<String> sendOnce(String key, String value) throws Exception {
         String token =
                 token("{\"topic\":\"carts\",\"operations\":[\"WRITE\"],\"key\":\"" + key + "\"}");
+        return sendOnce("Bearer " + token, key, value);
+    }
+
+    private static HttpResponse<String> sendOnce(String authorization, String key, String value)
+            throws Exception {
         return secured.send(
                 "POST",
                 RECORDS + "?key=" + key,
                 value,
                 "Authorization",
-                "Bearer " + token,
+                authorization,
                 "Idempotency-Key",
                 "checkout");
     }

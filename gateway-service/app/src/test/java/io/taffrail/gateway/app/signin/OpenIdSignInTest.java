@@ -13,15 +13,21 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpServer;
 import io.taffrail.gateway.app.SecuredGateway;
+import io.taffrail.gateway.clusterclient.Accounts;
 import io.taffrail.kernel.access.Acl;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.Creator;
+import io.taffrail.kernel.access.InboundEndpoint;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
+import io.taffrail.kernel.access.TokenGroups;
 import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.MetadataEvent.InboundChanged;
+import io.taffrail.kernel.runtime.Clock;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -34,6 +40,8 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -267,18 +275,20 @@ class OpenIdSignInTest {
     }
 
     @Test
-    void aShortenedSessionEndsAtLevel11AndItsEndpointIsReportedUntilItIsRenewed() throws Exception {
+    void aShortenedSessionEndsAndAnEndpointWithShortenedGroupsIsReportedUntilItIsRenewed()
+            throws Exception {
         List<String> groups = groups("department", 200);
         grant("old", "Group:" + groups.getFirst());
-        setLevel((short) 10);
-        String shortened = signIn(Map.of("login", "erin", "groups", groups));
         String complete = signIn(Map.of("login", "erin", "groups", groups.subList(0, 1)));
-        putEndpoint("old", shortened);
+        putEndpoint("old", complete);
 
-        setLevel(RulesLevels.GROUP_LISTS);
+        Set<String> remaining = Set.of(groups.getFirst());
+        String shortened = sessionWith("erin", remaining);
+        storeCreatorGroups("old", remaining);
 
         assertThat(read("old", "Cookie", shortened)).isEqualTo(401);
-        assertThat(read("old", "Cookie", complete)).isEqualTo(200);
+        assertThat(read("old", "Cookie", sessionWith("erin", TokenGroups.complete(remaining))))
+                .isEqualTo(200);
         await().untilAsserted(() ->
                 assertThat(endpoint("old"))
                         .contains("\"active\"", "groups of the creator User:erin"));
@@ -305,7 +315,6 @@ class OpenIdSignInTest {
 
     @BeforeEach
     void reset() {
-        setLevel(RulesLevels.GROUP_LISTS);
         userClaims = Map.of();
         var cluster = secured.gateway().cluster();
         cluster.image().access().acls().forEach(acl -> cluster.apply(new AclRemoved(acl)));
@@ -326,8 +335,41 @@ class OpenIdSignInTest {
                 "taffrail-session");
     }
 
-    private static void setLevel(short level) {
-        secured.gateway().cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, level));
+    /** A cookie with exactly these groups, which no sign-in has marked as complete. */
+    private static String sessionWith(String user, Set<String> groups) {
+        var cluster = secured.gateway().cluster();
+        var accounts = new Accounts(cluster, cluster.linked());
+        var signer =
+                new GatewayTokenSigner(
+                        ClusterSecret.read(null, accounts), "sessions", accounts, Clock.system());
+        Instant now = Instant.now();
+        return SessionCookies.NAME
+                + "="
+                + signer.sign(
+                        Origin.external(now.toEpochMilli(), groups),
+                        claims ->
+                                claims.subject(user).issuedAt(now).expiresAt(now.plusSeconds(600)));
+    }
+
+    private static void storeCreatorGroups(String topic, Set<String> groups) {
+        var cluster = secured.gateway().cluster();
+        InboundEndpoint old =
+                cluster.image().access().inbound().get(new InboundEndpoint.Id(topic, "in"));
+        Caller caller = old.creator().caller();
+        var creator =
+                new Creator(
+                        new Caller(caller.principal(), caller.host(), groups),
+                        old.creator().authorizedMs());
+        cluster.apply(
+                new InboundChanged(
+                        old.id(),
+                        new InboundEndpoint(
+                                old.id(),
+                                old.urlId(),
+                                UUID.randomUUID(),
+                                old.settings(),
+                                creator,
+                                old.secrets())));
     }
 
     private static void grant(String topic, String principal) {

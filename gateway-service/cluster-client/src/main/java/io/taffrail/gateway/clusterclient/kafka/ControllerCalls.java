@@ -2,7 +2,6 @@ package io.taffrail.gateway.clusterclient.kafka;
 
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
-import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiMessage;

@@ -8,7 +8,6 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.WireIds;
 import java.nio.ByteBuffer;
@@ -84,13 +83,10 @@ final class GroupResponseReader {
                         members));
     }
 
-    /**
-     * Whether a group that is neither a consumer nor a classic group can exist.
-     */
+    /** Whether a group that is neither a consumer nor a classic group can exist. */
     boolean mayBeStreamsGroup(CallResult<Description> asClassic) {
         return asClassic instanceof CallResult.Failure<Description>(Rejection why)
-                && why.reason() == ErrorCode.GROUP_ID_NOT_FOUND
-                ;
+                && why.reason() == ErrorCode.GROUP_ID_NOT_FOUND;
     }
 
     CallResult<Description> streamsGroup(StreamsGroupDescribeResponseData.DescribedGroup group) {

@@ -9,7 +9,6 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.Listeners;

@@ -12,7 +12,6 @@ import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
-import io.taffrail.protocol.client.NodeUnavailable;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCompactionRequest;
 import io.taffrail.protocol.wire.BrokerCompactionResponse;

@@ -4,16 +4,13 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ConditionalWriter;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.clusterclient.kafka.Leaders.Leader;
-import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.client.NodeClient;
-import io.taffrail.protocol.client.NodeUnavailable;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendIfRequest;
 import io.taffrail.protocol.wire.AppendIfResponse;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends AppendIf requests to partition leaders. */

@@ -7,7 +7,6 @@ import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.Loss;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.wire.ChangeApiKeyResponse;
 import io.taffrail.protocol.wire.ChangeLossesRequest;
 import io.taffrail.protocol.wire.ValidateOnly;

@@ -1,7 +1,5 @@
 package io.taffrail.gateway.clusterclient.kafka;
 
-import static io.taffrail.gateway.clusterclient.kafka.WireQueueLeaders.stopwatchMs;
-
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
 import io.taffrail.gateway.clusterclient.PartitionReader;
@@ -11,16 +9,12 @@ import io.taffrail.gateway.clusterclient.Receipt;
 import io.taffrail.gateway.clusterclient.Received;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.access.Operation;
-import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.kernel.runtime.Retries;
 import io.taffrail.protocol.wire.BatchLimit;
 import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueCommand;
-import io.taffrail.protocol.wire.QueueCommand.Action;
-import io.taffrail.protocol.wire.QueueResult;
 import io.taffrail.protocol.wire.WorkerSession;
 import io.taffrail.protocol.wire.WorkerSession.Step;
 import java.security.SecureRandom;
@@ -194,8 +188,8 @@ final class WireQueueSession implements QueueSession {
         HeldLocks elsewhere = heldLocks();
         int room = isLimited() ? elsewhere.room(limit) : limit;
         request.setMaxRecords(Math.min(request.maxRecords(), room));
-            new WorkerSession(id, Step.FETCH, room, elsewhere.records() > 0, commands.get())
-                    .addTo(request);
+        new WorkerSession(id, Step.FETCH, room, elsewhere.records() > 0, commands.get())
+                .addTo(request);
         CallResult<ShareFetchResponseData> result = send(address, request, roomBytes).join();
         HeldLocks heldLocks =
                 result instanceof CallResult.Success<ShareFetchResponseData>(var response)
@@ -241,8 +235,7 @@ final class WireQueueSession implements QueueSession {
 
     @Override
     public HeldLocks heldLocks() {
-        return reported.values().stream()
-                .reduce(HeldLocks.NOTHING, HeldLocks::plus);
+        return reported.values().stream().reduce(HeldLocks.NOTHING, HeldLocks::plus);
     }
 
     @Override

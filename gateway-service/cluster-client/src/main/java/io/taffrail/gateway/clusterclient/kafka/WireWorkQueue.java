@@ -19,8 +19,6 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.QueueStateTopic;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.TopicCreation;
 import io.taffrail.protocol.records.DeadLetter;
@@ -32,7 +30,6 @@ import io.taffrail.protocol.wire.QueueResult;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -99,7 +96,9 @@ final class WireWorkQueue implements WorkQueue {
                     "%s on topic %s is required: add an ACL".formatted(onTopic, topicName));
         }
         TopicImage topic = image.topic(topicName);
-        if (group.isEmpty()) { return CallResult.failure(ErrorCode.INVALID_GROUP_ID, "the group id is empty: specify a group");
+        if (group.isEmpty()) {
+            return CallResult.failure(
+                    ErrorCode.INVALID_GROUP_ID, "the group id is empty: specify a group");
         }
         return topic == null
                 ? CallResult.failure(

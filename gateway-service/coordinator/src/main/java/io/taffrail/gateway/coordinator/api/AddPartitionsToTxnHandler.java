@@ -10,7 +10,6 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.api.TransactionPartitions;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;

@@ -23,7 +23,6 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;

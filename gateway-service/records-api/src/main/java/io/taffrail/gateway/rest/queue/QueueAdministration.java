@@ -27,7 +27,6 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.MirroredChanges;

@@ -18,7 +18,6 @@ import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -5,8 +5,6 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.table.ConditionalWrite;
 import io.taffrail.gateway.table.RecordTag;
-import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;

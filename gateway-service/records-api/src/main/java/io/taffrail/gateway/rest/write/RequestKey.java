@@ -8,7 +8,6 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.idempotency.IdempotencyKey;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.produce.Delay;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.records.KeyHash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

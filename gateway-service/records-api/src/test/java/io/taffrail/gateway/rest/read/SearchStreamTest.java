@@ -21,8 +21,6 @@ import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.RecordFilter;
 import io.taffrail.gateway.stream.ResumeToken;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;

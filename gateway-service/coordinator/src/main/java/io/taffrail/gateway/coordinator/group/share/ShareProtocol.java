@@ -14,7 +14,6 @@ import io.taffrail.gateway.coordinator.group.share.ShareRequest.Heartbeat;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.QueueStateTopic;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

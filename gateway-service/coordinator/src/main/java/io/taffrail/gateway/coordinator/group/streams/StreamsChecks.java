@@ -12,7 +12,6 @@ import io.taffrail.gateway.coordinator.group.topology.Topology;
 import io.taffrail.gateway.coordinator.group.topology.TopologyPlan;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
