@@ -118,6 +118,7 @@
       <dependency><groupId>io.taffrail</groupId><artifactId>gateway-admin-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>gateway-registry-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>gateway-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      <dependency><groupId>io.taffrail</groupId><artifactId>gateway-monitoring</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>gateway-dashboard</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>gateway-app</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

@@ -20,6 +20,7 @@
     <module>records-api</module>
     <module>admin-api</module>
     <module>registry-api</module>
+    <module>monitoring</module>
     <module>dashboard</module>
     <module>app</module>
   </modules>

@@ -7,10 +7,11 @@
     <version>0.5.0</version>
   </parent>
   <artifactId>gateway-dashboard</artifactId>
-  <description>What the dashboard asks for: views, series, and the canary.</description>
+  <description>The API of the dashboard: views, series, samples and SQL.</description>
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-admin-api</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-monitoring</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>sql</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><type>test-jar</type><scope>test</scope></dependency>

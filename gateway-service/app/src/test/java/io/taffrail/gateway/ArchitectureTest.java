@@ -86,7 +86,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTopologiesUseMoreThanTheSchemasOfKafkasCoordinator() {
+void monitoringDoesNotDependOnTheDashboard() {
+noClasses().that().resideInAnyPackage("..gateway.alerts..", "..gateway.canary..", "..gateway.mirror..", "..gateway.unread..")
+.should().dependOnClassesThat().resideInAPackage("..gateway.dashboard..")
+.because("the dashboard only shows what they detect").check(CLASSES);
+}
+
+@Test
+void onlyTopologiesUseMoreThanTheSchemasOfKafkasCoordinator() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("..group.topology")

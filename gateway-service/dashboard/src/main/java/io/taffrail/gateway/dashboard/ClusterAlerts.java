@@ -1,5 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.alerts.Durations;
 import io.taffrail.gateway.alerts.Alert;
 import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.Observation;

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.alerts.Durations;
 import io.taffrail.gateway.clusterclient.GroupAdmin.Description;
 import io.taffrail.gateway.clusterclient.GroupAdmin.Member;
 import io.taffrail.gateway.dashboard.Finding.Impact;

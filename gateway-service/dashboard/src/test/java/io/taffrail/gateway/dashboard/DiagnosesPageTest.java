@@ -22,6 +22,7 @@ class DiagnosesPageTest {
                     "testing/faults/src/main",
                     "gateway-service/app/src/test",
                     "gateway-service/records-api/src/test",
+                    "gateway-service/monitoring/src/test",
                     "gateway-service/dashboard/src/test");
 
     private record Row(

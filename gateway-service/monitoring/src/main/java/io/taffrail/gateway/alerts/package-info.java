@@ -1,4 +1,4 @@
-/** Publishes the start and the end of problems to a topic. */
+/** Detects problems, and publishes their start and end to a topic. */
 @NullMarked
 package io.taffrail.gateway.alerts;
 

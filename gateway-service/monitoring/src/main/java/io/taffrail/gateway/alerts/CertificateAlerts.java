@@ -1,7 +1,5 @@
-package io.taffrail.gateway.dashboard;
+package io.taffrail.gateway.alerts;
 
-import io.taffrail.gateway.alerts.Alert;
-import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.protocol.security.CertificateExpiry;
 import java.time.Duration;
 import java.time.Instant;

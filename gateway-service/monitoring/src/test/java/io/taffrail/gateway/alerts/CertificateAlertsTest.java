@@ -1,8 +1,7 @@
-package io.taffrail.gateway.dashboard;
+package io.taffrail.gateway.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.alerts.Alert;
 import io.taffrail.protocol.security.CertificateExpiry;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,6 @@ class CertificateAlertsTest {
                             .isEqualTo(
                                     "The certificate of CN=kafka expires at 1970-02-10T00:00:00Z");
                     assertThat(alert.effect()).endsWith("b1:9092, b2:9092.");
-                    assertThat(Finding.of(alert).toAlert()).isEqualTo(alert);
                 });
         assertThat(
                         CertificateAlerts.of(LISTENERS, true, 41 * DAY_MS)

@@ -1,7 +1,5 @@
-package io.taffrail.gateway.dashboard;
+package io.taffrail.gateway.alerts;
 
-import io.taffrail.gateway.alerts.Alert;
-import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.kernel.access.InboundEndpoint;
 import java.util.List;
 

@@ -1,11 +1,11 @@
-package io.taffrail.gateway.dashboard;
+package io.taffrail.gateway.alerts;
 
 /** Formats durations for display, in a single unit. */
 public final class Durations {
 
     private Durations() {}
 
-    static String ofSeconds(long seconds) {
+    public static String ofSeconds(long seconds) {
         if (seconds < 120) {
             return seconds + " s";
         }

@@ -1,9 +1,7 @@
-package io.taffrail.gateway.dashboard;
+package io.taffrail.gateway.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.alerts.Alert;
-import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.kernel.access.Access;

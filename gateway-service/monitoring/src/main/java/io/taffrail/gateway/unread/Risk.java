@@ -1,7 +1,7 @@
 package io.taffrail.gateway.unread;
 
 import io.taffrail.gateway.alerts.ClusterNotices;
-import io.taffrail.gateway.dashboard.Durations;
+import io.taffrail.gateway.alerts.Durations;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.kernel.metadata.LossSentences;

@@ -1,8 +1,5 @@
-package io.taffrail.gateway.dashboard;
+package io.taffrail.gateway.alerts;
 
-import io.taffrail.gateway.alerts.Alert;
-import io.taffrail.gateway.alerts.LagThresholds;
-import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.kernel.access.Access;
