@@ -86,14 +86,23 @@ class ArchitectureTest {
     }
 
     @Test
-void monitoringDoesNotDependOnTheDashboard() {
-noClasses().that().resideInAnyPackage("..gateway.alerts..", "..gateway.canary..", "..gateway.mirror..", "..gateway.unread..")
-.should().dependOnClassesThat().resideInAPackage("..gateway.dashboard..")
-.because("the dashboard only shows what they detect").check(CLASSES);
-}
+    void monitoringDoesNotDependOnTheDashboard() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "..gateway.alerts..",
+                        "..gateway.canary..",
+                        "..gateway.mirror..",
+                        "..gateway.unread..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("..gateway.dashboard..")
+                .because("the dashboard only shows what they detect")
+                .check(CLASSES);
+    }
 
-@Test
-void onlyTopologiesUseMoreThanTheSchemasOfKafkasCoordinator() {
+    @Test
+    void onlyTopologiesUseMoreThanTheSchemasOfKafkasCoordinator() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("..group.topology")

@@ -6,7 +6,7 @@ import io.taffrail.gateway.clusterclient.GroupAdmin.Description;
 import io.taffrail.gateway.clusterclient.GroupAdmin.Listed;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.lag.GroupLags;
-import io.taffrail.gateway.lag.GroupProgress;
+import io.taffrail.gateway.lag.GroupToMeasure;
 import io.taffrail.gateway.lag.Lag;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
@@ -91,6 +91,6 @@ public final class ConsumerGroups {
 
     List<Lag> lags(Description group) {
         var committed = cluster.await(cluster.groupDirectory().offsets(group.group()));
-        return cluster.await(lags.of(GroupProgress.of(group, committed)));
+        return cluster.await(lags.of(GroupToMeasure.of(group, committed)));
     }
 }

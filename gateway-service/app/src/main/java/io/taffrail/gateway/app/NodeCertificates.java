@@ -1,8 +1,8 @@
 package io.taffrail.gateway.app;
 
+import io.taffrail.gateway.alerts.CertificateAlerts;
 import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.clusterclient.kafka.LinkedCluster;
-import io.taffrail.gateway.alerts.CertificateAlerts;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.runtime.Clock;

@@ -13,6 +13,23 @@ public interface LocalPositions {
      */
     record Survey<T>(List<T> items, boolean isComplete) {}
 
+    /**
+     * A partition in which a group has neither a committed offset nor a queue.
+     *
+     * @param membersSinceMs as in {@link LossCheckPosition.OffsetPeriod}
+     */
+    record Unstarted(String group, TopicPartition partition, long membersSinceMs) {
+
+        /** The position that the group would have if it had always been at that offset. */
+        public LossCheckPosition assumedAt(long offset) {
+            var always =
+                    new LossCheckPosition.OffsetPeriod(
+                            offset, 0, LossCheckPosition.NEVER, membersSinceMs);
+            return new LossCheckPosition(
+                    group, partition, List.of(always), LossCheckPosition.NEVER);
+        }
+    }
+
     /** A share group's progress in a topic. */
     record Queue(String group, UUID topicId) {}
 
@@ -20,11 +37,9 @@ public interface LocalPositions {
     record Expired(String group, UUID topicId, int partition, long offset, long timeMs) {}
 
     /** Omits the topics to which a group's members no longer subscribe, unless they name it. */
-    CompletableFuture<Survey<GroupPosition>> positions(Set<TopicPartition> partitions);
+    CompletableFuture<Survey<LossCheckPosition>> positions(Set<TopicPartition> partitions);
 
-    /** A position at offset 0 for each partition in which the group has no offset or queue. */
-    CompletableFuture<CallResult<List<GroupPosition>>> missing(
-            String group, List<TopicImage> topics);
+    CompletableFuture<CallResult<List<Unstarted>>> unstarted(String group, List<TopicImage> topics);
 
     CompletableFuture<Survey<Queue>> queues();
 

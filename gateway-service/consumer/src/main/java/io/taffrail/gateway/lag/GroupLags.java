@@ -49,15 +49,15 @@ public final class GroupLags {
          * unknown.
          */
         public Set<String> partlyMeasured(
-                Collection<GroupProgress> requested, MetadataImage image) {
+                Collection<GroupToMeasure> requested, MetadataImage image) {
             return requested.stream()
                     .filter(group -> !unavailable(group, image).isEmpty())
-                    .map(GroupProgress::group)
+                    .map(GroupToMeasure::group)
                     .collect(Collectors.toSet());
         }
 
         /** The group's existing partitions whose start or end offset is unknown. */
-        public List<TopicPartition> unavailable(GroupProgress group, MetadataImage image) {
+        public List<TopicPartition> unavailable(GroupToMeasure group, MetadataImage image) {
             return group.partitions().stream().filter(each -> isMissing(each, image)).toList();
         }
 
@@ -70,7 +70,7 @@ public final class GroupLags {
     }
 
     /** All lags of a group, except those of deleted topics. Fails if any lag is unknown. */
-    public CompletableFuture<CallResult<List<Lag>>> of(GroupProgress group) {
+    public CompletableFuture<CallResult<List<Lag>>> of(GroupToMeasure group) {
         return of(List.of(group), List.of(), FirstUnread.ALL)
                 .thenApply(round -> {
                     for (TopicPartition partition : group.partitions()) {
@@ -90,14 +90,14 @@ public final class GroupLags {
      * @param readsMax how many records may be read for their timestamps
      */
     public CompletableFuture<Round> of(
-            Collection<GroupProgress> groups, Collection<TopicPartition> others, int readsMax) {
+            Collection<GroupToMeasure> groups, Collection<TopicPartition> others, int readsMax) {
         Set<TopicPartition> partitions = new LinkedHashSet<>(others);
         groups.forEach(group -> partitions.addAll(group.partitions()));
         return LogBounds.of(reader, partitions)
                 .thenCompose(bounds -> {
                     Map<String, List<Lag>> lags = new TreeMap<>();
                     Set<Range> unread = new LinkedHashSet<>();
-                    for (GroupProgress group : groups) {
+                    for (GroupToMeasure group : groups) {
                         List<Lag> ofGroup = counted(group, bounds);
                         lags.put(group.group(), ofGroup);
                         ofGroup.stream()
@@ -122,7 +122,7 @@ public final class GroupLags {
                 : offset;
     }
 
-    private static List<Lag> counted(GroupProgress group, LogBounds bounds) {
+    private static List<Lag> counted(GroupToMeasure group, LogBounds bounds) {
         List<Lag> lags = new ArrayList<>();
         for (TopicPartition partition : group.partitions()) {
             Long start = bounds.start(partition);

@@ -88,10 +88,10 @@ public final class LagRounds {
     }
 
     /** Rotates the groups between rounds, because the number of reads is limited. */
-    private List<GroupProgress> rotated(List<LocalGroup> groups) {
-        List<GroupProgress> progress = new ArrayList<>();
+    private List<GroupToMeasure> rotated(List<LocalGroup> groups) {
+        List<GroupToMeasure> progress = new ArrayList<>();
         for (LocalGroup group : groups) {
-            progress.add(new GroupProgress(group.group(), group.committed(), group.assigned()));
+            progress.add(new GroupToMeasure(group.group(), group.committed(), group.assigned()));
         }
         rotation = progress.isEmpty() ? 0 : (rotation + progress.size() / 3 + 1) % progress.size();
         Collections.rotate(progress, rotation);

@@ -153,13 +153,13 @@ public final class LagWatch {
         return directory
                 .statuses(requested)
                 .thenCompose(statuses -> {
-                    List<GroupProgress> progress = new ArrayList<>();
+                    List<GroupToMeasure> progress = new ArrayList<>();
                     statuses.values()
                             .forEach(each -> {
                                 if (each instanceof CallResult.Success<GroupStatus> given) {
                                     GroupStatus group = given.value();
                                     progress.add(
-                                            GroupProgress.of(
+                                            GroupToMeasure.of(
                                                     group.description(), group.committed()));
                                 }
                             });
@@ -193,7 +193,7 @@ public final class LagWatch {
             if (response instanceof CallResult.Success<GroupStatus> given) {
                 var description = given.value().description();
                 boolean isComplete =
-                        GroupProgress.of(description, given.value().committed())
+                        GroupToMeasure.of(description, given.value().committed())
                                 .partitions()
                                 .stream()
                                 .allMatch(each -> round.bounds().rejection(each) == null);

@@ -37,11 +37,11 @@ class GroupLagsTest {
 
     @Test
     void aGroupWithoutMembersHasLagInTheUncommittedPartitionsOfItsTopics() {
-        var group = new GroupProgress("g", Map.of(FIRST, 0L), Set.of());
+        var group = new GroupToMeasure("g", Map.of(FIRST, 0L), Set.of());
 
         assertThat(group.withWholeTopics(cluster.image()).partitions()).contains(FIRST, SECOND);
         assertThat(
-                        new GroupProgress("g", Map.of(), Set.of())
+                        new GroupToMeasure("g", Map.of(), Set.of())
                                 .withWholeTopics(cluster.image())
                                 .partitions())
                 .isEmpty();
@@ -67,7 +67,7 @@ class GroupLagsTest {
     void withoutACommitTheCountIsTheWholeLogAndTheAgeIsUnknown() {
         write(FIRST, 10);
         cluster.deleteRecordsBefore(FIRST, 3);
-        Lag lag = only(new GroupProgress("g", Map.of(), Set.of(FIRST)));
+        Lag lag = only(new GroupToMeasure("g", Map.of(), Set.of(FIRST)));
         assertThat(lag.committed()).isNull();
         assertThat(lag.records()).isEqualTo(7);
         assertThat(lag.seconds(NOW_MS)).isNull();
@@ -113,7 +113,7 @@ class GroupLagsTest {
         write(SECOND, 10);
         List<Lag> last = List.of();
         for (long offset = 0; offset < 2; offset++) {
-            var group = new GroupProgress("g", Map.of(FIRST, offset, SECOND, 5L), Set.of());
+            var group = new GroupToMeasure("g", Map.of(FIRST, offset, SECOND, 5L), Set.of());
             last = lags.of(List.of(group), List.of(), 1).join().groups().get("g");
         }
         assertThat(last.getLast().seconds(NOW_MS)).isEqualTo(95);
@@ -138,7 +138,7 @@ class GroupLagsTest {
 
     @Test
     void anEmptyLogHasNoLag() {
-        Lag lag = only(new GroupProgress("g", Map.of(), Set.of(FIRST)));
+        Lag lag = only(new GroupToMeasure("g", Map.of(), Set.of(FIRST)));
         assertThat(lag.records()).isZero();
         assertThat(lag.seconds(NOW_MS)).isZero();
     }
@@ -147,7 +147,7 @@ class GroupLagsTest {
     void deletedTopicsAreOmitted() {
         write(FIRST, 1);
         var group =
-                new GroupProgress(
+                new GroupToMeasure(
                         "g", Map.of(FIRST, 0L, new TopicPartition("gone", 0), 7L), Set.of());
         assertThat(given(lags.of(group).join())).extracting(Lag::partition).containsExactly(FIRST);
     }
@@ -156,7 +156,7 @@ class GroupLagsTest {
     void anUnknownLagFailsItsGroupButNotTheOthersInARound() {
         write(FIRST, 1);
         write(SECOND, 1);
-        var group = new GroupProgress("g", Map.of(FIRST, 0L, SECOND, 0L), Set.of());
+        var group = new GroupToMeasure("g", Map.of(FIRST, 0L, SECOND, 0L), Set.of());
         cluster.rejectNextOffset(ErrorCode.LEADER_NOT_AVAILABLE);
         assertThat(lags.of(group).join()).isInstanceOf(CallResult.Failure.class);
 
@@ -169,7 +169,7 @@ class GroupLagsTest {
     void readsAreLimitedAndCached() {
         write(FIRST, 10);
         write(SECOND, 10);
-        var group = new GroupProgress("g", Map.of(FIRST, 4L, SECOND, 5L), Set.of());
+        var group = new GroupToMeasure("g", Map.of(FIRST, 4L, SECOND, 5L), Set.of());
 
         var first = lags.of(List.of(group), List.of(), 1).join();
 
@@ -195,11 +195,11 @@ class GroupLagsTest {
         assertThat(only(committed(FIRST, 1)).firstUnreadMs()).isEqualTo(50_000);
     }
 
-    private static GroupProgress committed(TopicPartition partition, long offset) {
-        return new GroupProgress("g", Map.of(partition, offset), Set.of());
+    private static GroupToMeasure committed(TopicPartition partition, long offset) {
+        return new GroupToMeasure("g", Map.of(partition, offset), Set.of());
     }
 
-    private Lag only(GroupProgress group) {
+    private Lag only(GroupToMeasure group) {
         List<Lag> all = given(lags.of(group).join());
         assertThat(all).hasSize(1);
         return all.getFirst();

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.taffrail.gateway.clusterclient.CallResult;
-import io.taffrail.gateway.clusterclient.GroupPosition;
-import io.taffrail.gateway.clusterclient.GroupPosition.Stay;
 import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
+import io.taffrail.gateway.clusterclient.LossCheckPosition.OffsetPeriod;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
 import io.taffrail.gateway.clusterclient.TopicPartition;
@@ -44,12 +44,12 @@ class OvertakenLoadTest extends ShardsInMemory {
 
         assign(OTHER);
 
-        assertThat(staysAndTheirEnds())
+        assertThat(periodsAndTheirEnds())
                 .containsExactly(
                         tuple(10L, 1_002_000L),
                         tuple(20L, 1_003_000L),
                         tuple(30L, 1_004_000L),
-                        tuple(40L, GroupPosition.NEVER));
+                        tuple(40L, LossCheckPosition.NEVER));
     }
 
     @Test
@@ -60,8 +60,8 @@ class OvertakenLoadTest extends ShardsInMemory {
 
         assign(OTHER);
 
-        assertThat(staysAndTheirEnds())
-                .containsExactly(tuple(30L, 1_004_000L), tuple(40L, GroupPosition.NEVER));
+        assertThat(periodsAndTheirEnds())
+                .containsExactly(tuple(30L, 1_004_000L), tuple(40L, LossCheckPosition.NEVER));
     }
 
     @ParameterizedTest
@@ -74,8 +74,8 @@ class OvertakenLoadTest extends ShardsInMemory {
 
         assign(OTHER);
 
-        assertThat(staysAndTheirEnds())
-                .containsExactly(tuple(30L, 1_004_000L), tuple(40L, GroupPosition.NEVER));
+        assertThat(periodsAndTheirEnds())
+                .containsExactly(tuple(30L, 1_004_000L), tuple(40L, LossCheckPosition.NEVER));
     }
 
     private void commitEachSecond(long... offsets) throws Exception {
@@ -86,14 +86,14 @@ class OvertakenLoadTest extends ShardsInMemory {
         }
     }
 
-    private List<Tuple> staysAndTheirEnds() throws Exception {
+    private List<Tuple> periodsAndTheirEnds() throws Exception {
         var request = new SurveyPositions(Set.of(ORDERS.topic()), Set.of(ORDERS));
-        var response = new CompletableFuture<CallResult<List<GroupPosition>>>();
+        var response = new CompletableFuture<CallResult<List<LossCheckPosition>>>();
         other.submit(0, Call.of(request, response));
-        List<Stay> stays =
+        List<OffsetPeriod> periods =
                 response.get(10, TimeUnit.SECONDS)
-                        .fold(found -> found.getFirst().stays(), _ -> List.<Stay>of());
-        return stays.stream().map(each -> tuple(each.offset(), each.untilMs())).toList();
+                        .fold(found -> found.getFirst().periods(), _ -> List.<OffsetPeriod>of());
+        return periods.stream().map(each -> tuple(each.offset(), each.untilMs())).toList();
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.dashboard;
 
-import io.taffrail.gateway.alerts.Durations;
 import io.taffrail.gateway.alerts.Alert;
+import io.taffrail.gateway.alerts.Durations;
 import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;

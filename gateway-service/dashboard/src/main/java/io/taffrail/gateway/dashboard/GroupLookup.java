@@ -7,7 +7,7 @@ import io.taffrail.gateway.clusterclient.GroupAdmin.GroupStatus;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.GroupViews.GroupDetail;
 import io.taffrail.gateway.lag.GroupLags;
-import io.taffrail.gateway.lag.GroupProgress;
+import io.taffrail.gateway.lag.GroupToMeasure;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
@@ -60,7 +60,7 @@ final class GroupLookup {
     private CompletableFuture<CallResult<GroupDetail>> measure(
             GroupStatus status, @Nullable GroupEntry entry) {
         var progress =
-                GroupProgress.of(status.description(), status.committed())
+                GroupToMeasure.of(status.description(), status.committed())
                         .withWholeTopics(metadata.image());
         return lags.of(List.of(progress), List.of(), readsMax)
                 .thenApplyAsync(round ->

@@ -6,7 +6,7 @@ import io.taffrail.gateway.clusterclient.GroupAdmin;
 import io.taffrail.gateway.clusterclient.GroupAdmin.GroupStatus;
 import io.taffrail.gateway.clusterclient.GroupAdmin.Listed;
 import io.taffrail.gateway.lag.GroupLags;
-import io.taffrail.gateway.lag.GroupProgress;
+import io.taffrail.gateway.lag.GroupToMeasure;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
@@ -140,11 +140,11 @@ final class GroupSnapshots {
                             statuses.put(name, given.value());
                         }
                     });
-                    List<GroupProgress> progress = new ArrayList<>();
+                    List<GroupToMeasure> progress = new ArrayList<>();
                     statuses.values()
                             .forEach(status ->
                                     progress.add(
-                                            GroupProgress.of(
+                                            GroupToMeasure.of(
                                                             status.description(),
                                                             status.committed())
                                                     .withWholeTopics(metadata.image())));

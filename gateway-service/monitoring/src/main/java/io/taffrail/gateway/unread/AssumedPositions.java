@@ -1,10 +1,11 @@
 package io.taffrail.gateway.unread;
 
 import io.taffrail.gateway.clusterclient.CallResult;
-import io.taffrail.gateway.clusterclient.GroupPosition;
 import io.taffrail.gateway.clusterclient.LocalPositions.Survey;
+import io.taffrail.gateway.clusterclient.LocalPositions.Unstarted;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
 import io.taffrail.gateway.clusterclient.TopicPartition;
-import io.taffrail.gateway.lag.GroupProgress;
+import io.taffrail.gateway.lag.GroupToMeasure;
 import io.taffrail.gateway.lag.Lag;
 import io.taffrail.gateway.lag.LagRounds.Measured;
 import io.taffrail.kernel.config.RetentionHold;
@@ -30,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 final class AssumedPositions {
     private static final int READS_MAX = 200;
 
+    /** A lag starts at the later of the offset and the log start, so this selects the log start. */
+    private static final long FROM_LOG_START = 0;
+
     private record Key(String group, @Nullable UUID topicId, int partition) {
-        static Key of(MetadataImage image, GroupPosition position) {
-            TopicImage topic = image.topic(position.partition().topic());
-            return new Key(
-                    position.group(),
-                    topic == null ? null : topic.id(),
-                    position.partition().partition());
+        static Key of(MetadataImage image, String group, TopicPartition partition) {
+            TopicImage topic = image.topic(partition.topic());
+            return new Key(group, topic == null ? null : topic.id(), partition.partition());
         }
 
         boolean isNamed(MetadataImage image) {
@@ -57,21 +58,13 @@ final class AssumedPositions {
     }
 
     void refresh(MetadataImage image) {
-        Survey<GroupPosition> missing = missing(image, _ -> true);
-        Map<String, Map<TopicPartition, Long>> offsets = new HashMap<>();
-        missing.items()
-                .forEach(each ->
-                        offsets.computeIfAbsent(each.group(), _ -> new HashMap<>())
-                                .put(each.partition(), 0L));
-        List<GroupProgress> groups = new ArrayList<>();
-        offsets.forEach(
-                (group, ofGroup) -> groups.add(new GroupProgress(group, ofGroup, Set.of())));
-        var round = sources.lags().of(groups, List.of(), READS_MAX).join();
+        Survey<Unstarted> unstarted = findUnstarted(image, _ -> true);
+        var round = sources.lags().of(fromLogStart(unstarted.items()), List.of(), READS_MAX).join();
         // The groups of a coordinator that is loading keep their positions.
-        Map<Key, Long> next = new HashMap<>(missing.isComplete() ? Map.of() : startOffsets);
+        Map<Key, Long> next = new HashMap<>(unstarted.isComplete() ? Map.of() : startOffsets);
         next.keySet().removeIf(key -> !key.isNamed(image));
-        for (GroupPosition each : missing.items()) {
-            Key key = Key.of(image, each);
+        for (Unstarted each : unstarted.items()) {
+            Key key = Key.of(image, each.group(), each.partition());
             Long offset =
                     startOffsets.containsKey(key)
                             ? startOffsets.get(key)
@@ -84,7 +77,19 @@ final class AssumedPositions {
         lags = round.groups();
     }
 
-    private Survey<GroupPosition> missing(MetadataImage image, Predicate<String> includesTopic) {
+    private static List<GroupToMeasure> fromLogStart(List<Unstarted> unstarted) {
+        Map<String, Map<TopicPartition, Long>> offsets = new HashMap<>();
+        for (Unstarted each : unstarted) {
+            offsets.computeIfAbsent(each.group(), _ -> new HashMap<>())
+                    .put(each.partition(), FROM_LOG_START);
+        }
+        return offsets.entrySet().stream()
+                .map(each -> new GroupToMeasure(each.getKey(), each.getValue(), Set.of()))
+                .toList();
+    }
+
+    /** Covers the named groups for which this gateway is responsible. */
+    private Survey<Unstarted> findUnstarted(MetadataImage image, Predicate<String> includesTopic) {
         Map<String, List<TopicImage>> named = new HashMap<>();
         for (TopicImage topic : image.topics()) {
             for (String group : RetentionHold.groupsOf(image, topic.name())) {
@@ -94,20 +99,20 @@ final class AssumedPositions {
                 }
             }
         }
-        List<GroupPosition> missing = new ArrayList<>();
-        List<CompletableFuture<CallResult<List<GroupPosition>>>> responses = new ArrayList<>();
+        List<Unstarted> found = new ArrayList<>();
+        List<CompletableFuture<CallResult<List<Unstarted>>>> responses = new ArrayList<>();
         named.forEach((group, topics) -> {
             PartitionImage stored = CoordinatorPartitioner.partitionOf(group, image);
             if (stored != null && stored.coordinator() == nodeId) {
-                responses.add(sources.positions().missing(group, topics));
+                responses.add(sources.positions().unstarted(group, topics));
             } else if (stored == null && isFirstGateway(image)) {
                 // No coordinator exists before the cluster's first group.
-                topics.forEach(topic -> missing.addAll(inAllPartitions(group, topic)));
+                topics.forEach(topic -> found.addAll(inAllPartitions(group, topic)));
             }
         });
-        responses.forEach(each -> each.join().accept(missing::addAll, _ -> {}));
+        responses.forEach(each -> each.join().accept(found::addAll, _ -> {}));
         return new Survey<>(
-                missing,
+                found,
                 responses.stream().allMatch(each -> each.join() instanceof CallResult.Success<?>));
     }
 
@@ -115,38 +120,36 @@ final class AssumedPositions {
         return !image.gateways().isEmpty() && image.gateways().getFirst().id() == nodeId;
     }
 
-    private static List<GroupPosition> inAllPartitions(String group, TopicImage topic) {
+    private static List<Unstarted> inAllPartitions(String group, TopicImage topic) {
         return topic.partitions().stream()
                 .map(each -> new TopicPartition(topic.name(), each.partition()))
-                .map(each -> GroupPosition.assumed(group, each, 0, GroupPosition.NEVER))
+                .map(each -> new Unstarted(group, each, LossCheckPosition.NEVER))
                 .toList();
     }
 
     /** The committed positions in these partitions, and the assumed ones that still apply. */
-    Survey<GroupPosition> withCommitted(MetadataImage image, Set<TopicPartition> partitions) {
-        Survey<GroupPosition> committed = sources.positions().positions(partitions).join();
+    Survey<LossCheckPosition> withCommitted(MetadataImage image, Set<TopicPartition> partitions) {
+        Survey<LossCheckPosition> committed = sources.positions().positions(partitions).join();
         if (startOffsets.isEmpty() || !committed.isComplete()) {
             return committed;
         }
         // Since the last refresh, a group can have become a queue or moved to another gateway.
         Set<String> topics =
                 partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
-        Survey<GroupPosition> missing = missing(image, topics::contains);
+        Survey<Unstarted> unstarted = findUnstarted(image, topics::contains);
         Map<Key, Long> assumed = new HashMap<>(startOffsets);
-        committed.items().forEach(each -> assumed.remove(Key.of(image, each)));
-        List<GroupPosition> all = new ArrayList<>(committed.items());
-        for (GroupPosition each : missing.items()) {
+        committed
+                .items()
+                .forEach(each -> assumed.remove(Key.of(image, each.group(), each.partition())));
+        List<LossCheckPosition> all = new ArrayList<>(committed.items());
+        for (Unstarted each : unstarted.items()) {
             if (partitions.contains(each.partition())
-                    && assumed.remove(Key.of(image, each)) instanceof Long offset) {
-                all.add(
-                        GroupPosition.assumed(
-                                each.group(),
-                                each.partition(),
-                                offset,
-                                each.current().membersSinceMs()));
+                    && assumed.remove(Key.of(image, each.group(), each.partition()))
+                            instanceof Long offset) {
+                all.add(each.assumedAt(offset));
             }
         }
-        return new Survey<>(all, missing.isComplete());
+        return new Survey<>(all, unstarted.isComplete());
     }
 
     /** The measurement with the lags of the assumed positions. */

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.unread;
 
-import io.taffrail.gateway.clusterclient.GroupPosition;
 import io.taffrail.gateway.clusterclient.LocalPositions.Expired;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.lag.GroupLags;
-import io.taffrail.gateway.lag.GroupProgress;
+import io.taffrail.gateway.lag.GroupToMeasure;
 import io.taffrail.gateway.lag.Lag;
 import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -82,7 +82,8 @@ final class GroupLosses {
                                 .map(each -> partitionOf(image, each.topicId, each.partition))
                                 .collect(Collectors.toSet()));
         var byPartition =
-                survey.items().stream().collect(Collectors.groupingBy(GroupPosition::partition));
+                survey.items().stream()
+                        .collect(Collectors.groupingBy(LossCheckPosition::partition));
         pending.entrySet()
                 .removeIf(each ->
                         !outbox.isFull()
@@ -98,9 +99,9 @@ final class GroupLosses {
     }
 
     /** Returns whether the deletion is decided for all these groups. */
-    private boolean decide(ExpiredRange deleted, List<GroupPosition> positions) {
+    private boolean decide(ExpiredRange deleted, List<LossCheckPosition> positions) {
         boolean isDecided = true;
-        for (GroupPosition position : positions) {
+        for (LossCheckPosition position : positions) {
             switch (LossVerdict.of(position, positions, deleted, sources.clock().nowMs())) {
                 case LossVerdict.Overtaken(long offset) ->
                         report(position.group(), offset, deleted);
@@ -138,7 +139,7 @@ final class GroupLosses {
                         .of(
                                 offsets.entrySet().stream()
                                         .map(each ->
-                                                new GroupProgress(
+                                                new GroupToMeasure(
                                                         each.getKey(), each.getValue(), Set.of()))
                                         .toList(),
                                 List.of(),

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.unread;
 
-import io.taffrail.gateway.clusterclient.GroupPosition;
 import io.taffrail.gateway.clusterclient.LocalPositions;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.lag.Lag;
 import io.taffrail.gateway.lag.LagRounds;
@@ -60,7 +60,7 @@ final class GroupRisks {
                                             lag, Standing.STOPPED_MS, measured.stopwatchMs()))
                             .forEach(lag -> partitions.add(lag.partition()));
                 });
-        LocalPositions.Survey<GroupPosition> survey =
+        LocalPositions.Survey<LossCheckPosition> survey =
                 partitions.isEmpty() && risks.isEmpty()
                         ? new LocalPositions.Survey<>(List.of(), true)
                         : assumed.withCommitted(rules.image(), partitions);
@@ -69,8 +69,8 @@ final class GroupRisks {
         survey.items().stream()
                 .collect(
                         Collectors.groupingBy(
-                                GroupPosition::group,
-                                Collectors.toMap(GroupPosition::partition, each -> each)))
+                                LossCheckPosition::group,
+                                Collectors.toMap(LossCheckPosition::partition, each -> each)))
                 .forEach((group, positions) -> addRisks(rules, measured, group, positions, found));
         // A warning does not end because its subject cannot be measured.
         risks.stream()
@@ -91,13 +91,13 @@ final class GroupRisks {
             RiskRules rules,
             LagRounds.Measured measured,
             String group,
-            Map<TopicPartition, GroupPosition> positions,
+            Map<TopicPartition, LossCheckPosition> positions,
             List<Risk> found) {
         Standing standing = standings.getOrDefault(group, new Standing());
         Map<String, List<Lag>> byTopic =
                 measured.groups().getOrDefault(group, List.of()).stream()
                         .filter(lag ->
-                                positions.get(lag.partition()) instanceof GroupPosition position
+                                positions.get(lag.partition()) instanceof LossCheckPosition position
                                         && position.current().offset() < lag.endOffset()
                                         && standing.hasLasted(
                                                 lag,
@@ -120,7 +120,7 @@ final class GroupRisks {
                 lags.stream()
                         .filter(lag -> !lag.isUnmeasured())
                         .flatMap(lag -> Stream.ofNullable(positions.get(lag.partition())))
-                        .min(Comparator.comparingLong(GroupPosition::expiresMs))
+                        .min(Comparator.comparingLong(LossCheckPosition::expiresMs))
                         .flatMap(first ->
                                 rules.ofOffsets(
                                         backlog, first, sources.offsetsRetentionMs().getAsLong()))

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.unread;
 
-import io.taffrail.gateway.clusterclient.GroupPosition;
-import io.taffrail.gateway.clusterclient.GroupPosition.Stay;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
+import io.taffrail.gateway.clusterclient.LossCheckPosition.OffsetPeriod;
 import io.taffrail.protocol.wire.ExpiredRange;
 import java.util.List;
 import java.util.Objects;
@@ -22,10 +22,13 @@ sealed interface LossVerdict {
      * @param all the positions of this gateway's groups in the partition
      */
     static LossVerdict of(
-            GroupPosition position, List<GroupPosition> all, ExpiredRange deleted, long nowMs) {
+            LossCheckPosition position,
+            List<LossCheckPosition> all,
+            ExpiredRange deleted,
+            long nowMs) {
         long deletedMs = deleted.loss().timeMs();
-        Stay current = position.current();
-        Stay then = position.at(deletedMs);
+        OffsetPeriod current = position.current();
+        OffsetPeriod then = position.at(deletedMs);
         // A group that started or was rewound afterwards never had these records before it.
         if (then == null
                 ? current.membersSinceMs() > deletedMs
@@ -53,17 +56,19 @@ sealed interface LossVerdict {
                 : new Overtaken(current.offset());
     }
 
-    private static long offsetAt(GroupPosition position, ExpiredRange.Miss miss) {
+    private static long offsetAt(LossCheckPosition position, ExpiredRange.Miss miss) {
         return Objects.requireNonNullElse(position.at(miss.timeMs()), position.current()).offset();
     }
 
     /** A consumer that assigns its own partitions is no member, but commits at intervals. */
-    private static boolean wasRunning(GroupPosition position, Stay stay, long timeMs) {
-        Stay before = position.at(stay.sinceMs() - 1);
+    private static boolean wasRunning(
+            LossCheckPosition position, OffsetPeriod period, long timeMs) {
+        OffsetPeriod before = position.at(period.sinceMs() - 1);
         long intervalMs = before == null ? 0 : before.untilMs() - before.sinceMs();
         long silentMs =
-                (stay.untilMs() == GroupPosition.NEVER ? timeMs : stay.untilMs()) - stay.sinceMs();
-        return stay.membersSinceMs() <= timeMs
+                (period.untilMs() == LossCheckPosition.NEVER ? timeMs : period.untilMs())
+                        - period.sinceMs();
+        return period.membersSinceMs() <= timeMs
                 || (intervalMs <= COMMIT_MS_MAX && silentMs < 2 * intervalMs);
     }
 }

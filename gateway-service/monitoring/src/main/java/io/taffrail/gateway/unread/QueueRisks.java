@@ -3,7 +3,7 @@ package io.taffrail.gateway.unread;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.LocalPositions;
 import io.taffrail.gateway.clusterclient.TopicPartition;
-import io.taffrail.gateway.lag.GroupProgress;
+import io.taffrail.gateway.lag.GroupToMeasure;
 import io.taffrail.gateway.lag.Lag;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
@@ -197,7 +197,7 @@ final class QueueRisks {
                 ? List.of()
                 : sources.lags()
                         .of(
-                                List.of(new GroupProgress(group, offsets, Set.of())),
+                                List.of(new GroupToMeasure(group, offsets, Set.of())),
                                 List.of(),
                                 READS_PER_QUEUE)
                         .join()

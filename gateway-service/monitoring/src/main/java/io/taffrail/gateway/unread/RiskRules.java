@@ -1,6 +1,6 @@
 package io.taffrail.gateway.unread;
 
-import io.taffrail.gateway.clusterclient.GroupPosition;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
 import io.taffrail.gateway.lag.Lag;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -141,7 +141,7 @@ record RiskRules(MetadataImage image, EffectiveConfigs configs, long nowMs) {
     /**
      * @param position the one that expires first
      */
-    Optional<Risk> ofOffsets(Backlog backlog, GroupPosition position, long retentionMs) {
+    Optional<Risk> ofOffsets(Backlog backlog, LossCheckPosition position, long retentionMs) {
         String topic = backlog.topic().name();
         String group = backlog.group();
         long leftMs = position.expiresMs() - nowMs;

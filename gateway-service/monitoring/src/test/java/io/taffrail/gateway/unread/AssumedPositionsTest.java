@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
-import io.taffrail.gateway.clusterclient.GroupPosition;
 import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.LocalPositions;
+import io.taffrail.gateway.clusterclient.LocalPositions.Unstarted;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.lag.FirstUnread;
@@ -40,10 +41,10 @@ class AssumedPositionsTest {
                             new MetadataEvent.ConfigChanged(
                                     ConfigResource.topic("t"), "retention.groups", "g"),
                             3);
-    private static final CallResult<List<GroupPosition>> NO_POSITION =
-            CallResult.of(List.of(GroupPosition.assumed("g", PARTITION, 0, GroupPosition.NEVER)));
+    private static final CallResult<List<Unstarted>> NO_POSITION =
+            CallResult.of(List.of(new Unstarted("g", PARTITION, LossCheckPosition.NEVER)));
 
-    private CallResult<List<GroupPosition>> missing = NO_POSITION;
+    private CallResult<List<Unstarted>> unstarted = NO_POSITION;
     private long logStart = 10;
     private AssumedPositions assumed;
 
@@ -74,8 +75,8 @@ class AssumedPositionsTest {
                         LocalPositions.class,
                         method ->
                                 completedFuture(
-                                        method.equals("missing")
-                                                ? missing
+                                        method.equals("unstarted")
+                                                ? unstarted
                                                 : new LocalPositions.Survey<>(List.of(), true)));
         var lags = new GroupLags(reader, new FirstUnread(reader, metadata));
         assumed =
@@ -90,17 +91,17 @@ class AssumedPositionsTest {
 
     @Test
     void aNewQueueEndsThePositionBeforeTheNextRefresh() {
-        missing = CallResult.of(List.of());
+        unstarted = CallResult.of(List.of());
         assertThat(offsets()).isEmpty();
     }
 
     @Test
     void aDeletionWhileTheCoordinatorLoadsDoesNotMoveThePosition() {
-        missing = CallResult.failure(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "loading");
+        unstarted = CallResult.failure(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "loading");
         logStart = 50;
         assumed.refresh(IMAGE);
         assertThat(assumed.withCommitted(IMAGE, Set.of(PARTITION)).isComplete()).isFalse();
-        missing = NO_POSITION;
+        unstarted = NO_POSITION;
         assumed.refresh(IMAGE);
         assertThat(offsets()).containsExactly(10L);
     }

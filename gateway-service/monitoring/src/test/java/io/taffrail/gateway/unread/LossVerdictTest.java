@@ -2,8 +2,8 @@ package io.taffrail.gateway.unread;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.clusterclient.GroupPosition;
-import io.taffrail.gateway.clusterclient.GroupPosition.Stay;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
+import io.taffrail.gateway.clusterclient.LossCheckPosition.OffsetPeriod;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.unread.LossVerdict.Overtaken;
 import io.taffrail.gateway.unread.LossVerdict.Unaffected;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Offsets 0 to 99 are deleted, and groups commit before and after that. */
 class LossVerdictTest {
-    private static final long NEVER = GroupPosition.NEVER;
+    private static final long NEVER = LossCheckPosition.NEVER;
     private static final long AT = 1_000_000;
     private static final Loss LOSS =
             new Loss(
@@ -24,12 +24,12 @@ class LossVerdictTest {
                     AT,
                     Loss.Range.whole(0, 0, 100));
     private static final ExpiredRange DELETED = ExpiredRange.of(LOSS);
-    private static final Stay TRAILING = new Stay(10, 0, AT + 3_000, 0);
-    private static final Stay CAUGHT_UP = new Stay(100, AT + 3_000, NEVER, 0);
+    private static final OffsetPeriod TRAILING = new OffsetPeriod(10, 0, AT + 3_000, 0);
+    private static final OffsetPeriod CAUGHT_UP = new OffsetPeriod(100, AT + 3_000, NEVER, 0);
 
-    private static LossVerdict verdict(ExpiredRange range, long afterMs, Stay... stays) {
+    private static LossVerdict verdict(ExpiredRange range, long afterMs, OffsetPeriod... periods) {
         return LossVerdict.of(
-                new GroupPosition("g", new TopicPartition("t", 0), List.of(stays), NEVER),
+                new LossCheckPosition("g", new TopicPartition("t", 0), List.of(periods), NEVER),
                 List.of(),
                 range,
                 AT + afterMs);
@@ -37,13 +37,13 @@ class LossVerdictTest {
 
     @Test
     void aGroupThatReturnsAfterTheDeletionHasLostRecords() {
-        assertThat(verdict(DELETED, 4_000, new Stay(10, 0, AT + 3_000, AT + 1), CAUGHT_UP))
+        assertThat(verdict(DELETED, 4_000, new OffsetPeriod(10, 0, AT + 3_000, AT + 1), CAUGHT_UP))
                 .isEqualTo(new Overtaken(10));
     }
 
     @Test
     void aRunningConsumerHasAMinuteToCommit() {
-        var stuck = new Stay(10, 0, NEVER, 0);
+        var stuck = new OffsetPeriod(10, 0, NEVER, 0);
         assertThat(verdict(DELETED, 59_000, stuck)).isEqualTo(new Undecided());
         assertThat(verdict(DELETED, 60_000, stuck)).isEqualTo(new Overtaken(10));
         assertThat(verdict(DELETED, 4_000, TRAILING, CAUGHT_UP)).isEqualTo(new Unaffected());
@@ -55,9 +55,9 @@ class LossVerdictTest {
                         verdict(
                                 DELETED,
                                 4_000,
-                                new Stay(5, AT - 7_000, AT - 2_000, NEVER),
-                                new Stay(10, AT - 2_000, AT + 3_000, NEVER),
-                                new Stay(100, AT + 3_000, NEVER, NEVER)))
+                                new OffsetPeriod(5, AT - 7_000, AT - 2_000, NEVER),
+                                new OffsetPeriod(10, AT - 2_000, AT + 3_000, NEVER),
+                                new OffsetPeriod(100, AT + 3_000, NEVER, NEVER)))
                 .isEqualTo(new Unaffected());
     }
 
@@ -92,7 +92,7 @@ class LossVerdictTest {
                         verdict(
                                 DELETED.with(new ExpiredRange.Miss(0, AT + 90_000)),
                                 91_000,
-                                new Stay(0, AT + 80_000, NEVER, AT + 85_000)))
+                                new OffsetPeriod(0, AT + 80_000, NEVER, AT + 85_000)))
                 .isEqualTo(new Unaffected());
     }
 }

@@ -2,7 +2,7 @@ package io.taffrail.gateway.unread;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.clusterclient.GroupPosition;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.lag.Lag;
 import io.taffrail.kernel.config.BackupConfigs;
@@ -55,7 +55,7 @@ class RiskRulesTest {
     private Optional<Risk> expiringIn(int days) {
         return rules().ofOffsets(
                         backlog(0),
-                        new GroupPosition("g", PARTITION, List.of(), NOW + days * DAY_MS),
+                        new LossCheckPosition("g", PARTITION, List.of(), NOW + days * DAY_MS),
                         7 * DAY_MS);
     }
 

@@ -11,14 +11,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the open transactions have written to a schedule, so that only those ids wait for them. As
- * in compaction, the committed record with the highest offset decides an id. Deterministic, without
- * I/O.
+ * What the open transactions have written to a schedule, so that only the ids that they have
+ * changed wait for their outcome. As in compaction, the committed record with the highest offset
+ * decides an id. Deterministic, without I/O.
  */
 final class OpenTransactions {
 
-    /** Those of an owner's transaction need no room in the index, which only they can free. */
+    /**
+     * Enough for one transaction of the schedule's owner. Its tombstones must not need room in an
+     * index, because only their commit frees memory when the index is full.
+     */
     private static final int TOMBSTONES_ON_HEAP_MAX = 11_000;
+
+    // A transaction's index is only a compact map, in which an entry's state encodes the kind of
+    // change.
+    private static final Entry.State INDEXED_VALUE = Entry.State.REPLACED;
+    private static final Entry.State INDEXED_TOMBSTONE = Entry.State.HELD;
 
     private final KeyMemory memory;
     private final Map<Long, Writes> byProducer = new LinkedHashMap<>();
@@ -26,10 +34,10 @@ final class OpenTransactions {
     /** The last change of each id in one transaction. */
     private final class Writes {
         final long firstOffset;
-        final Map<KeyHash, Change> tombstones = new LinkedHashMap<>();
+        final Map<KeyHash, Change> heapTombstones = new LinkedHashMap<>();
 
-        /** The others: a value as a replaced entry, and a tombstone as a held one. */
-        @Nullable DueIndex rest;
+        /** All values, and the tombstones beyond the limit of the heap. */
+        @Nullable DueIndex indexed;
 
         Writes(long firstOffset) {
             this.firstOffset = firstOffset;
@@ -38,47 +46,45 @@ final class OpenTransactions {
         boolean put(Change change) {
             remove(change.key());
             boolean isValue = change.kind() == Change.Kind.VALUE;
-            if (!isValue && tombstones.size() < TOMBSTONES_ON_HEAP_MAX) {
-                tombstones.put(change.key(), change);
+            if (!isValue && heapTombstones.size() < TOMBSTONES_ON_HEAP_MAX) {
+                heapTombstones.put(change.key(), change);
                 return true;
             }
-            if (rest == null) {
-                rest = new DueIndex(memory);
+            if (indexed == null) {
+                indexed = new DueIndex(memory);
             }
-            return rest.put(
+            return indexed.put(
                     new Entry(
-                            isValue ? Entry.State.REPLACED : Entry.State.HELD,
+                            isValue ? INDEXED_VALUE : INDEXED_TOMBSTONE,
                             change.dueMs(),
                             change.offset(),
                             change.key()));
         }
 
         @Nullable Change find(KeyHash key) {
-            return rest != null && rest.find(key) instanceof Entry entry
+            return indexed != null && indexed.find(key) instanceof Entry entry
                     ? changeOf(entry)
-                    : tombstones.get(key);
+                    : heapTombstones.get(key);
         }
 
         void remove(KeyHash key) {
-            tombstones.remove(key);
-            if (rest != null) {
-                rest.remove(key);
+            heapTombstones.remove(key);
+            if (indexed != null) {
+                indexed.remove(key);
             }
         }
 
         void drain(Consumer<Change> action) {
-            tombstones.values().forEach(action);
-            if (rest instanceof DueIndex others) {
-                others.forEach(entry -> action.accept(changeOf(entry)));
-                others.close();
+            heapTombstones.values().forEach(action);
+            if (indexed != null) {
+                indexed.forEach(entry -> action.accept(changeOf(entry)));
+                indexed.close();
             }
         }
 
         private static Change changeOf(Entry entry) {
             return new Change(
-                    entry.state() == Entry.State.REPLACED
-                            ? Change.Kind.VALUE
-                            : Change.Kind.TOMBSTONE,
+                    entry.state() == INDEXED_VALUE ? Change.Kind.VALUE : Change.Kind.TOMBSTONE,
                     entry.dueMs(),
                     entry.offset(),
                     entry.key());
@@ -136,7 +142,7 @@ final class OpenTransactions {
         return false;
     }
 
-    /** Whether one of them began at an offset that matches. */
+    /** Whether an open transaction began at an offset that matches. */
     boolean hasBegun(LongPredicate firstOffset) {
         return byProducer.values().stream()
                 .anyMatch(writes -> firstOffset.test(writes.firstOffset));

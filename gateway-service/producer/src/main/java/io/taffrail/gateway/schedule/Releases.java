@@ -371,8 +371,7 @@ final class Releases {
             endStep(null);
             return;
         }
-        List<RecordHeader> mark =
-                ScheduledRecord.releaseHeaders();
+        List<RecordHeader> mark = ScheduledRecord.releaseHeaders();
         long position = log.position();
         var claim =
                 new Tombstones(

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.clusterclient.CallResult;
-import io.taffrail.gateway.clusterclient.GroupPosition;
 import io.taffrail.gateway.clusterclient.LocalPositions;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
 import io.taffrail.gateway.clusterclient.TopicPartition;
-import io.taffrail.gateway.coordinator.group.DirectoryRequest.FindMissingPositions;
+import io.taffrail.gateway.coordinator.group.DirectoryRequest.FindUnstarted;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyPositions;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyQueues;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
@@ -44,7 +44,7 @@ final class CoordinatedPositions implements LocalPositions {
     }
 
     @Override
-    public CompletableFuture<Survey<GroupPosition>> positions(Set<TopicPartition> partitions) {
+    public CompletableFuture<Survey<LossCheckPosition>> positions(Set<TopicPartition> partitions) {
         return survey(
                 new SurveyPositions(
                         partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()),
@@ -57,9 +57,9 @@ final class CoordinatedPositions implements LocalPositions {
     }
 
     @Override
-    public CompletableFuture<CallResult<List<GroupPosition>>> missing(
+    public CompletableFuture<CallResult<List<Unstarted>>> unstarted(
             String group, List<TopicImage> topics) {
-        return coordinator.route(new FindMissingPositions(group, topics));
+        return coordinator.route(new FindUnstarted(group, topics));
     }
 
     private <T> CompletableFuture<Survey<T>> survey(GroupRequest<List<T>> request) {

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.group;
 
-import io.taffrail.gateway.clusterclient.GroupPosition;
 import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
 import io.taffrail.gateway.clusterclient.LocalPositions;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.GroupRebalances;
@@ -47,7 +47,7 @@ public sealed interface DirectoryRequest<R> extends GroupRequest<R> {
 
     /** Returns the committed offsets in these partitions, which belong to these topics. */
     record SurveyPositions(Set<String> topics, Set<TopicPartition> partitions)
-            implements DirectoryRequest<List<GroupPosition>> {
+            implements DirectoryRequest<List<LossCheckPosition>> {
         @Override
         public String groupId() {
             return "";
@@ -55,8 +55,8 @@ public sealed interface DirectoryRequest<R> extends GroupRequest<R> {
     }
 
     /** Returns the partitions of these topics in which the group has no offset or queue. */
-    record FindMissingPositions(String groupId, List<TopicImage> topics)
-            implements DirectoryRequest<List<GroupPosition>> {}
+    record FindUnstarted(String groupId, List<TopicImage> topics)
+            implements DirectoryRequest<List<LocalPositions.Unstarted>> {}
 
     /** Returns the topics of all share groups. */
     record SurveyQueues() implements DirectoryRequest<List<LocalPositions.Queue>> {

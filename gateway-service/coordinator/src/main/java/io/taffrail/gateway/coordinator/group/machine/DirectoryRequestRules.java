@@ -6,7 +6,7 @@ import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.DeleteGroup;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Deleted;
-import io.taffrail.gateway.coordinator.group.DirectoryRequest.FindMissingPositions;
+import io.taffrail.gateway.coordinator.group.DirectoryRequest.FindUnstarted;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Listed;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyGroups;
@@ -56,9 +56,9 @@ final class DirectoryRequestRules {
                                     survey.partitions(),
                                     turn.image(),
                                     turn.nowMs()));
-            case FindMissingPositions find ->
+            case FindUnstarted find ->
                     turn.succeed(
-                            call.replyTo(find), history.missing(find.groupId(), find.topics()));
+                            call.replyTo(find), history.unstarted(find.groupId(), find.topics()));
             case SurveyQueues survey ->
                     turn.succeed(call.replyTo(survey), GroupSurvey.queues(groups));
             case DeleteGroup delete -> delete(delete, call.replyTo(delete), turn);

@@ -203,7 +203,7 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
 
     @Override
     public void onOvertaken() {
-        history.onOvertaken();
+        history.onPossibleGap();
     }
 
     @Override

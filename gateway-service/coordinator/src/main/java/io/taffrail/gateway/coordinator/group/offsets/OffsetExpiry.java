@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.group.offsets;
 
-import io.taffrail.gateway.clusterclient.GroupPosition;
 import io.taffrail.gateway.clusterclient.LocalPositions.Expired;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
@@ -75,7 +75,9 @@ public final class OffsetExpiry {
     private void report(Group group, TopicPartition partition, Turn<GroupEntry> turn) {
         CommittedOffset offset = group.offsets().get(partition.topic(), partition.partition());
         TopicImage topic = turn.image().topic(partition.topic());
-        if (offset != null && topic != null && expiresMs(group, offset) != GroupPosition.NEVER) {
+        if (offset != null
+                && topic != null
+                && expiresMs(group, offset) != LossCheckPosition.NEVER) {
             onExpired.accept(
                     new Expired(
                             group.id(),
@@ -90,7 +92,7 @@ public final class OffsetExpiry {
     long expiresMs(Group group, CommittedOffset offset) {
         GroupMembership membership = group.membership();
         if (membership != null && membership.hasMembers()) {
-            return GroupPosition.NEVER;
+            return LossCheckPosition.NEVER;
         }
         long emptySinceMs = membership == null ? NEVER : membership.emptySinceMs();
         return offset.expireTimestampMs() >= 0

@@ -1,7 +1,8 @@
 package io.taffrail.gateway.coordinator.group.offsets;
 
-import io.taffrail.gateway.clusterclient.GroupPosition;
-import io.taffrail.gateway.clusterclient.GroupPosition.Stay;
+import io.taffrail.gateway.clusterclient.LocalPositions.Unstarted;
+import io.taffrail.gateway.clusterclient.LossCheckPosition;
+import io.taffrail.gateway.clusterclient.LossCheckPosition.OffsetPeriod;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.Group;
@@ -25,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * records, even if it has caught up since. Replaying the log rebuilds them.
  */
 public final class PositionHistory {
-    /** For one coordinator partition. They are needed for the seconds until the next check. */
-    private static final int STAYS_MAX = 1_024;
+    /** For one coordinator partition. A period is needed only until the next loss check. */
+    private static final int PERIODS_MAX = 1_024;
 
     /** A group that commits in a tight loop must not displace the others. */
-    private static final long STAY_MS_MIN = 250;
+    private static final long PERIOD_MS_MIN = 250;
 
     /** Compaction can have removed the commits between two older ones. */
     private static final long KEPT_MS = 600_000;
@@ -46,8 +47,8 @@ public final class PositionHistory {
         long untilMs;
         long membersSinceMs;
 
-        Stay stay() {
-            return new Stay(offset, sinceMs, untilMs, membersSinceMs);
+        OffsetPeriod period() {
+            return new OffsetPeriod(offset, sinceMs, untilMs, membersSinceMs);
         }
     }
 
@@ -56,7 +57,7 @@ public final class PositionHistory {
     private final Deque<Replaced> newestLast = new ArrayDeque<>();
     private long newestCommitMs = Long.MIN_VALUE;
 
-    /** The load may have missed the commits that replaced those up to this time. */
+    /** The end of a period that began up to this time is unknown, so it is not recorded. */
     private long incompleteUntilMs = Long.MIN_VALUE;
 
     public PositionHistory(Groups groups, OffsetExpiry expiry) {
@@ -79,7 +80,7 @@ public final class PositionHistory {
                 group.offsets().get(entry.partition().topic(), entry.partition().partition());
         if (last != null
                 && last.commitTimestampMs() > incompleteUntilMs
-                && next.commitTimestampMs() - last.commitTimestampMs() >= STAY_MS_MIN) {
+                && next.commitTimestampMs() - last.commitTimestampMs() >= PERIOD_MS_MIN) {
             Replaced slot = freeSlot(next.commitTimestampMs());
             slot.group = group.id();
             slot.topic = entry.partition().topic();
@@ -95,13 +96,16 @@ public final class PositionHistory {
     private Replaced freeSlot(long nowMs) {
         Replaced oldest = newestLast.peekFirst();
         boolean isExpired = oldest != null && nowMs - oldest.untilMs >= KEPT_MS;
-        return isExpired || newestLast.size() >= STAYS_MAX
+        return isExpired || newestLast.size() >= PERIODS_MAX
                 ? newestLast.removeFirst()
                 : new Replaced();
     }
 
-    /** Call when compaction may have overtaken the load. */
-    public void onOvertaken() {
+    /**
+     * Call when compaction may have removed commits that the load had not read yet. The next commit
+     * that it reads then need not be the one that replaced the last.
+     */
+    public void onPossibleGap() {
         incompleteUntilMs = newestCommitMs;
     }
 
@@ -110,25 +114,25 @@ public final class PositionHistory {
         incompleteUntilMs = Long.MIN_VALUE;
     }
 
-    private static Stay current(Group group, CommittedOffset offset) {
-        return new Stay(
+    private static OffsetPeriod current(Group group, CommittedOffset offset) {
+        return new OffsetPeriod(
                 offset.offset(),
                 offset.commitTimestampMs(),
-                GroupPosition.NEVER,
+                LossCheckPosition.NEVER,
                 membersSinceMs(group.membership()));
     }
 
     private static long membersSinceMs(@Nullable GroupMembership membership) {
         return membership != null && membership.hasMembers()
                 ? membership.recentRebalances().lastMs()
-                : GroupPosition.NEVER;
+                : LossCheckPosition.NEVER;
     }
 
-    /** A position at offset 0 for each partition in which the group has no offset or queue. */
-    public List<GroupPosition> missing(String groupId, List<TopicImage> topics) {
+    /** The partitions of these topics in which the group has no offset or queue. */
+    public List<Unstarted> unstarted(String groupId, List<TopicImage> topics) {
         Group group = groups.find(groupId);
         GroupMembership membership = group == null ? null : group.membership();
-        List<GroupPosition> found = new ArrayList<>();
+        List<Unstarted> found = new ArrayList<>();
         for (TopicImage topic : topics) {
             if (membership instanceof ShareGroup share && share.topicIds().contains(topic.id())) {
                 continue;
@@ -136,10 +140,9 @@ public final class PositionHistory {
             for (int number = 0; number < topic.partitions().size(); number++) {
                 if (group == null || group.offsets().get(topic.name(), number) == null) {
                     found.add(
-                            GroupPosition.assumed(
+                            new Unstarted(
                                     groupId,
                                     new TopicPartition(topic.name(), number),
-                                    0,
                                     membersSinceMs(membership)));
                 }
             }
@@ -147,18 +150,19 @@ public final class PositionHistory {
         return found;
     }
 
-    public List<GroupPosition> positions(
+    /** The committed offsets in these partitions, each with its recent predecessors. */
+    public List<LossCheckPosition> positions(
             Set<String> topics, Set<TopicPartition> partitions, MetadataImage image, long nowMs) {
-        Map<Key, List<Stay>> earlier = new HashMap<>();
+        Map<Key, List<OffsetPeriod>> earlier = new HashMap<>();
         for (Replaced each : newestLast) {
             var partition = new TopicPartition(each.topic, each.partition);
             if (nowMs - each.untilMs < KEPT_MS && partitions.contains(partition)) {
                 earlier.computeIfAbsent(new Key(each.group, partition), _ -> new ArrayList<>())
-                        .add(each.stay());
+                        .add(each.period());
             }
         }
 
-        List<GroupPosition> found = new ArrayList<>();
+        List<LossCheckPosition> found = new ArrayList<>();
         for (Group group : groups.all()) {
             for (TopicPartition partition :
                     GroupOffsets.partitions(
@@ -167,14 +171,17 @@ public final class PositionHistory {
                 CommittedOffset offset =
                         group.offsets().get(partition.topic(), partition.partition());
                 if (offset != null && partitions.contains(partition)) {
-                    var stays =
+                    var periods =
                             new ArrayList<>(
                                     earlier.getOrDefault(
                                             new Key(group.id(), partition), List.of()));
-                    stays.add(current(group, offset));
+                    periods.add(current(group, offset));
                     found.add(
-                            new GroupPosition(
-                                    group.id(), partition, stays, expiry.expiresMs(group, offset)));
+                            new LossCheckPosition(
+                                    group.id(),
+                                    partition,
+                                    periods,
+                                    expiry.expiresMs(group, offset)));
                 }
             }
         }

@@ -12,27 +12,27 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The committed offsets of a group, and the partitions assigned to its members.
+ * The input of a lag measurement: a group's committed offsets, and its members' partitions.
  *
  * @param assigned may include partitions without a committed offset
  */
-public record GroupProgress(
+public record GroupToMeasure(
         String group, Map<TopicPartition, Long> committed, Set<TopicPartition> assigned) {
 
     static final Comparator<TopicPartition> IN_ORDER =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
-    public static GroupProgress of(Description group, Map<TopicPartition, Long> committed) {
+    public static GroupToMeasure of(Description group, Map<TopicPartition, Long> committed) {
         Set<TopicPartition> assigned = new HashSet<>();
         group.members().forEach(member -> assigned.addAll(member.assigned()));
-        return new GroupProgress(group.group(), committed, assigned);
+        return new GroupToMeasure(group.group(), committed, assigned);
     }
 
     /**
      * Adds the other partitions of the topics in which the group has committed. A group without
      * members has no assignment, but its next consumer reads those too.
      */
-    public GroupProgress withWholeTopics(MetadataImage image) {
+    public GroupToMeasure withWholeTopics(MetadataImage image) {
         Set<TopicPartition> all = new HashSet<>(assigned);
         committed.keySet().stream()
                 .map(TopicPartition::topic)
@@ -44,7 +44,7 @@ public record GroupProgress(
                                         all.add(
                                                 new TopicPartition(
                                                         topic.name(), each.partition()))));
-        return new GroupProgress(group, committed, all);
+        return new GroupToMeasure(group, committed, all);
     }
 
     /** Ordered by topic, then by partition. */
