@@ -226,6 +226,7 @@ public record Manifest(
         return manifest;
     }
 
+    /** Stored backups of every earlier version remain readable. */
     private static void requireKnown(int version) throws IOException {
         if (version < 1 || version > VERSION) {
             throw new IOException(

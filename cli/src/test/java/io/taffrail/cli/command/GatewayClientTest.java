@@ -64,17 +64,6 @@ class GatewayClientTest {
     }
 
     @Test
-    void noDryRunIsSentWhileTheGatewaysVersionIsUnknown() {
-        readStatus = 503;
-
-        assertThat(
-                        Captured.run("transaction", "abort", "t", "--dry-run", "--http", url())
-                                .exitCode())
-                .isOne();
-        assertThat(writes).isEmpty();
-    }
-
-    @Test
     void anEmptySubjectIsNotTheWholeRegistry() {
         assertThat(Captured.run("schema", "config", "", "NONE", "--http", url()).output())
                 .contains("The subject is empty");

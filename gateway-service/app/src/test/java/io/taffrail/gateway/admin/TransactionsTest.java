@@ -162,7 +162,7 @@ class TransactionsTest {
 
     @Test
     void aHangingTransactionIsAbortedInItsPartition() throws Exception {
-        int known = (int) open("known").id();
+        long known = open("known").id();
         hang("known", 9022);
         String path = CLUSTER + "/topics/known/partitions/0/transactions";
         assertThat((List<?>) read(path, "$.data[*].is_hanging")).isEqualTo(List.of(false, true));

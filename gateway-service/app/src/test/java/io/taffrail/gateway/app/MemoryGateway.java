@@ -180,6 +180,11 @@ public final class MemoryGateway implements AutoCloseable {
         };
     }
 
+    /** The topic as a resume token names it, with the first digits of its id. */
+    public String inToken(String topic) {
+        return topic + "@" + cluster.image().topic(topic).id().toString().substring(0, 8);
+    }
+
     public MemoryTransactions transactions() {
         return new MemoryTransactions(cluster);
     }

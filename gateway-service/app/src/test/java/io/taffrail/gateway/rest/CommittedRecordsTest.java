@@ -97,9 +97,9 @@ class CommittedRecordsTest {
     @Test
     void positionsAdvancePastMarkersAndTailReadsCountRecords() throws Exception {
         assertThat(http.get("/topics/mixed/records?from=mixed:0=3").body())
-                .contains("\"value\":\"after\"", "\"next\":\"mixed:0=6\"");
+                .contains("\"value\":\"after\"", "\"next\":\"" + gateway.inToken("mixed") + ":0=6\"");
         assertThat(http.get("/topics/mixed/records?from=mixed:0=4").body())
-                .startsWith("{\"records\":[],\"next\":\"mixed:0=6\"}");
+                .startsWith("{\"records\":[],\"next\":\"" + gateway.inToken("mixed") + ":0=6\"}");
         assertThat(values(http.get("/topics/mixed/records?from=-2").body()))
                 .containsExactly("committed", "after");
         assertThat(values(http.get("/topics/mixed/records?from=-3&isolation=uncommitted").body()))

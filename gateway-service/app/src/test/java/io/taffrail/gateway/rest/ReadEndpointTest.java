@@ -46,10 +46,10 @@ class ReadEndpointTest {
         assertThat(first.body())
                 .contains("\"offset\":0,", "\"offset\":1,")
                 .doesNotContain("\"offset\":2,")
-                .endsWith("\"next\":\"pages:0=2\"}\n");
+                .endsWith("\"next\":\"" + gateway.inToken("pages") + ":0=2\"}\n");
         assertThat(http.get("/topics/pages/records?from=pages:0=2").body())
                 .contains("\"offset\":2,")
-                .endsWith("\"next\":\"pages:0=3\"}\n");
+                .endsWith("\"next\":\"" + gateway.inToken("pages") + ":0=3\"}\n");
         assertThat(http.get("/topics/pages/records?from=-1").body()).contains("\"offset\":2,");
     }
 
@@ -133,13 +133,13 @@ class ReadEndpointTest {
         assertThat(http.get(path + "&limit=2").body())
                 .contains("\"offset\":1,", "\"offset\":2,")
                 .doesNotContain("\"offset\":0,", "\"offset\":3,", "\"offset\":4,")
-                .endsWith("\"next\":\"searched:0=3\"}\n");
+                .endsWith("\"next\":\"" + gateway.inToken("searched") + ":0=3\"}\n");
         assertThat(http.get(path + "&from=searched:0=3").body())
                 .contains("\"offset\":4,")
                 .doesNotContain("\"offset\":3,")
-                .endsWith("\"next\":\"searched:0=5\"}\n");
+                .endsWith("\"next\":\"" + gateway.inToken("searched") + ":0=5\"}\n");
         assertThat(http.get("/topics/searched/records?wait=60&filter=key=nobody").body())
-                .isEqualTo("{\"records\":[],\"next\":\"searched:0=5\"}\n");
+                .isEqualTo("{\"records\":[],\"next\":\"" + gateway.inToken("searched") + ":0=5\"}\n");
         assertThat(http.get("/topics/searched/records?filter=what=").statusCode()).isEqualTo(400);
     }
 
@@ -166,7 +166,7 @@ class ReadEndpointTest {
         post("waited", "came");
         assertThat(waiting.get().body()).contains("\"came\"");
         assertThat(http.get("/topics/waited/records?from=latest&wait=50ms").body())
-                .isEqualTo("{\"records\":[],\"next\":\"waited:0=1\"}\n");
+                .isEqualTo("{\"records\":[],\"next\":\"" + gateway.inToken("waited") + ":0=1\"}\n");
         assertThat(http.get("/topics/waited/records?wait=99999").statusCode()).isEqualTo(400);
     }
 
@@ -216,11 +216,11 @@ class ReadEndpointTest {
         addTopic("events", 3);
         try (var events = open("/topics/events/sse", "Last-Event-ID", "events:0=1")) {
             assertThat(events.readLine()).isEqualTo("retry: 2000");
-            assertThat(events.readLine()).isEqualTo("id: events:0=1");
-            assertThat(next(events, "id: ")).isEqualTo("id: events:0=2");
+            assertThat(events.readLine()).isEqualTo("id: " + gateway.inToken("events") + ":0=1");
+            assertThat(next(events, "id: ")).isEqualTo("id: " + gateway.inToken("events") + ":0=2");
             assertThat(events.readLine()).isEqualTo("event: record");
             assertThat(events.readLine()).startsWith("data: {").contains("\"offset\":1,");
-            assertThat(next(events, "id: ")).isEqualTo("id: events:0=3");
+            assertThat(next(events, "id: ")).isEqualTo("id: " + gateway.inToken("events") + ":0=3");
             assertThat(next(events, "event: ")).isEqualTo("event: record");
             assertThat(next(events, "event: ")).isEqualTo("event: caught_up");
         }
@@ -230,7 +230,7 @@ class ReadEndpointTest {
     void anEventStreamHasAnIdBeforeItsFirstRecord() throws Exception {
         addTopic("quiet", 5);
         try (var events = open("/topics/quiet/sse")) {
-            assertThat(next(events, "id: ")).isEqualTo("id: quiet:0=5");
+            assertThat(next(events, "id: ")).isEqualTo("id: " + gateway.inToken("quiet") + ":0=5");
         }
     }
 
@@ -241,7 +241,7 @@ class ReadEndpointTest {
         try (var events = open("/topics/gone/sse?last_event_id=gone:0=1")) {
             assertThat(next(events, "event: ")).isEqualTo("event: reset");
             assertThat(events.readLine()).contains("\"from\":1,\"to\":3");
-            assertThat(next(events, "id: ")).isEqualTo("id: gone:0=4");
+            assertThat(next(events, "id: ")).isEqualTo("id: " + gateway.inToken("gone") + ":0=4");
         }
     }
 

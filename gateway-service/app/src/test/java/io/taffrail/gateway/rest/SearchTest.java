@@ -59,7 +59,7 @@ class SearchTest {
         assertThat(page)
                 .contains("\"n\":7", "\"n\":8", "\"n\":9")
                 .doesNotContain("\"n\":6")
-                .contains("\"next\":\"pages:0=5,1=5\"")
+                .contains("\"next\":\"" + gateway.inToken("pages") + ":0=5,1=5\"")
                 .containsPattern(
                         "\"searched\":\\{\"records\":10,\"total\":10,\"bytes\":\\d+,\"found\":3,"
                                 + "\"partitions\":\\[0,1],\"reason\":\"end\"}}\n$");
@@ -84,13 +84,13 @@ class SearchTest {
                 .startsWith("retry: 2000\n\n")
                 .contains("event: progress\ndata: {\"records\":0,\"total\":5,")
                 .containsSubsequence(
-                        "id: events:0=4\nevent: record\ndata: {",
-                        "id: events:0=5\nevent: record\ndata: {")
+                        "id: " + gateway.inToken("events") + ":0=4\nevent: record\ndata: {",
+                        "id: " + gateway.inToken("events") + ":0=5\nevent: record\ndata: {")
                 .containsPattern(
                         "event: done\ndata: \\{\"records\":5,\"total\":5,\"bytes\":\\d+,\"found\":2,"
-                                + "\"partitions\":\\[0],\"next\":\"events:0=5\",\"reason\":\"end\"}\n\n$");
+                                + "\"partitions\":\\[0],\"next\":\"" + gateway.inToken("events") + ":0=5\",\"reason\":\"end\"}\n\n$");
         assertThat(http.get("/topics/events/records?search=order&limit=2", "Accept", EVENTS).body())
-                .contains("\"next\":\"events:0=2\",\"reason\":\"limit\"");
+                .contains("\"next\":\"" + gateway.inToken("events") + ":0=2\",\"reason\":\"limit\"");
         assertThat(
                         http.get("/topics/events/sse?search=order", "Last-Event-ID", "events:0=4")
                                 .body())
@@ -115,9 +115,9 @@ class SearchTest {
         assertThat(http.get(path + "&wait=20").body())
                 .contains("\"offset\":3,")
                 .doesNotContain("\"offset\":4,")
-                .endsWith("\"next\":\"ranges:0=4\"}\n");
+                .endsWith("\"next\":\"" + gateway.inToken("ranges") + ":0=4\"}\n");
         assertThat(http.get("/topics/ranges/records?to=2001-01-01T00:00:00Z").body())
-                .isEqualTo("{\"records\":[],\"next\":\"ranges:0=0\"}\n");
+                .isEqualTo("{\"records\":[],\"next\":\"" + gateway.inToken("ranges") + ":0=0\"}\n");
         for (String bad : List.of("to=soon", "to=-5", "to=10m&group=g")) {
             var rejected = http.get("/topics/ranges/records?" + bad, "Accept", LINES);
             assertThat(rejected.statusCode()).as(bad).isEqualTo(400);
@@ -186,7 +186,7 @@ class SearchTest {
         }
         assertThat(all).containsExactly("0/0", "2/0", "1/0", "1/1", "0/1", "2/1", "0/2", "2/2");
         assertThat(http.get("/topics/times/records?order=time&from=" + from).body())
-                .isEqualTo("{\"records\":[],\"next\":\"times:0=3,1=2,2=3\"}\n");
+                .isEqualTo("{\"records\":[],\"next\":\"" + gateway.inToken("times") + ":0=3,1=2,2=3\"}\n");
         assertThat(http.get("/topics/times/records?order=size").statusCode()).isEqualTo(400);
         assertThat(http.get("/topics/times/sse?order=time").statusCode()).isEqualTo(400);
     }
@@ -221,7 +221,7 @@ class SearchTest {
         String path = "/topics/odd/records";
         assertThat(http.get(path + "?search=x").body())
                 .isEqualTo(
-                        "{\"records\":[],\"next\":\"odd:0=0\",\"searched\":{\"records\":0,"
+                        "{\"records\":[],\"next\":\"" + gateway.inToken("odd") + ":0=0\",\"searched\":{\"records\":0,"
                                 + "\"total\":0,\"bytes\":0,\"found\":0,\"partitions\":[0],"
                                 + "\"reason\":\"end\"}}\n");
         http.post(path, new byte[] {(byte) 0xff, 'n', 'e', 'e', 'd', 'l', 'e', 0});
@@ -247,11 +247,12 @@ class SearchTest {
         deleteAtNextFetch("moving");
         assertThat(http.get(path).statusCode()).isEqualTo(404);
         fill("moving", 2, 6);
-        deleteAtNextFetch("moving");
-        assertThat(http.get(path, "Accept", EVENTS).body())
+        String deleted = gateway.inToken("moving");
+deleteAtNextFetch("moving");
+assertThat(http.get(path, "Accept", EVENTS).body())
                 .contains(
                         "event: error\ndata: {\"type\":\"error\",\"error\":{\"error_code\":40401,",
-                        "\"retryable\":false},\"next\":\"moving:0=0,1=0\"}")
+                        "\"retryable\":false},\"next\":\"" + deleted + ":0=0,1=0\"}")
                 .doesNotContain("event: done");
         fill("moving", 2, 6);
         deleteAtNextFetch("moving");

@@ -403,7 +403,7 @@ class TableApiTest {
         String path = "/topics/paged/table?prefix=a&limit=2";
         assertThat(http.get(path).body())
                 .contains("\"key\":\"a2\"", "\"key\":\"a1\"", "\"reason\":\"limit\"")
-                .contains("\"next\":\"paged:0=4\"");
+                .contains("\"next\":\"" + gateway.inToken("paged") + ":0=4\"");
         assertThat(http.get(path + "&from=paged:0=4").body())
                 .contains("\"offset\":6,", "\"found\":1,", "\"reason\":\"end\"");
         assertThat(http.get("/topics/paged/table", "Accept", "application/x-ndjson").body().lines())
@@ -435,11 +435,11 @@ class TableApiTest {
             put("events/table/" + key, "v");
         }
         String path = "/topics/events/sse?from=table&filter=key=a";
-        assertThat(firstEvent(path)).containsExactly("id: events:0=3", "2");
+        assertThat(firstEvent(path)).containsExactly("id: " + gateway.inToken("events") + ":0=3", "2");
         put("events/table/a", "w");
         put("events/table/a", "x");
         assertThat(firstEvent(path, "Last-Event-ID", "events:0=3"))
-                .containsExactly("id: events:0=4", "3");
+                .containsExactly("id: " + gateway.inToken("events") + ":0=4", "3");
     }
 
     /** The id and the offset of the first record. */

@@ -234,7 +234,7 @@ public final class RegistrySchemas implements KnownSchemas {
                 : Optional.of(new RelatedSchema(known(image, closest), best));
     }
 
-    /** An earlier release allowed an alias whose ids collide with those of its own versions. */
+    /** Stored data can have an alias whose ids collide with those of its own versions. */
     private static String target(RegistryImage image, String subject) {
         String target = image.resolve(subject);
         boolean isElsewhere =

@@ -22,7 +22,7 @@ public record MarkersDue(
         Set<TopicPartition> partitions) {
 
     static MarkersDue of(Transaction ending) {
-        // Earlier releases could add the state topic. It accepts neither records nor markers.
+        // A stored transaction can include the state topic, which accepts no markers.
         var partitions = new LinkedHashSet<>(ending.partitions());
         partitions.removeIf(each -> each.topic().equals(CoordinatedTopics.TRANSACTION_STATE));
         return new MarkersDue(
