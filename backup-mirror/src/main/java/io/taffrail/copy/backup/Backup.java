@@ -104,7 +104,7 @@ public final class Backup {
      * @param onExpired receives what was deleted to make room
      */
     public Manifest create(Consumer<Deletion.Result> onExpired) {
-        MetadataImage first = connect();
+        connect();
         Manifest manifest;
         try {
             manifest = copyMakingRoom(onExpired);

@@ -173,8 +173,12 @@ public final class GatewayClient {
     public JsonNode send(DryRunOptions planned, String method, String path, @Nullable Object body)
             throws InterruptedException {
         String query = planned.query();
-        if (query.isEmpty() && !planned.isInteractive()) { return send(method, path.startsWith("/") ? path : clusterPath() + "/" + path, body); }
-String prefix = (path.startsWith("/") ? path : "/v3/clusters/local/" + path) + (path.contains("?") ? "&" : "?");
+        if (query.isEmpty() && !planned.isInteractive()) {
+            return send(method, path.startsWith("/") ? path : clusterPath() + "/" + path, body);
+        }
+        String prefix =
+                (path.startsWith("/") ? path : "/v3/clusters/local/" + path)
+                        + (path.contains("?") ? "&" : "?");
         if (planned.isInteractive()) {
             JsonNode plan = send(method, prefix + "dry_run=true", body);
             planned.ask(

@@ -14,6 +14,7 @@ import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
+import io.taffrail.protocol.wire.ReportReplicasRequest;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
@@ -48,6 +50,9 @@ class TransactionsTest {
         gateway = MemoryGateway.start(Map.of());
         client = HttpClient.newHttpClient();
         backdateTransactions();
+        // A replica's report would make it the leader of a partition that a test has taken offline.
+        gateway.cluster()
+                .intercept(ReportReplicasRequest.class, (_, _) -> new CompletableFuture<>());
     }
 
     @AfterAll

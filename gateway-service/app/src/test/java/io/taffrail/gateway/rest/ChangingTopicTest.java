@@ -149,7 +149,12 @@ class ChangingTopicTest {
                         .map(topic -> "{\"topic\":\"" + topic + "\",\"value\":1}")
                         .collect(Collectors.joining(","));
         return http.post(
-                "/transactions", "{\"records\":[" + records + "]}", "Idempotency-Key", key, "Content-Type", "application/json");
+                "/transactions",
+                "{\"records\":[" + records + "]}",
+                "Idempotency-Key",
+                key,
+                "Content-Type",
+                "application/json");
     }
 
     private static MessageDigest digest(String... texts) {

@@ -209,10 +209,16 @@ class CloudEventsTest {
                                 .body())
                 .isEqualTo(EVENT + "\n");
         assertThat(http.get("/topics/doors/sse" + query).body())
-                .contains("id: " + gateway.inToken("doors") + ":0=1\nevent: record\ndata: " + EVENT + "\n\n");
+                .contains(
+                        "id: "
+                                + gateway.inToken("doors")
+                                + ":0=1\nevent: record\ndata: "
+                                + EVENT
+                                + "\n\n");
         HttpResponse<String> page = http.get("/topics/doors/records" + query);
         assertThat(page.headers().firstValue("Content-Type")).hasValue(BATCH);
-        assertThat(page.headers().firstValue("Kafka-Next")).hasValue(gateway.inToken("doors") + ":0=1");
+        assertThat(page.headers().firstValue("Kafka-Next"))
+                .hasValue(gateway.inToken("doors") + ":0=1");
         assertThat(http.get("/topics/doors/records?format=xml").statusCode()).isEqualTo(400);
     }
 

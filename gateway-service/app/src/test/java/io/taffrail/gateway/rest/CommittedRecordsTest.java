@@ -97,7 +97,8 @@ class CommittedRecordsTest {
     @Test
     void positionsAdvancePastMarkersAndTailReadsCountRecords() throws Exception {
         assertThat(http.get("/topics/mixed/records?from=mixed:0=3").body())
-                .contains("\"value\":\"after\"", "\"next\":\"" + gateway.inToken("mixed") + ":0=6\"");
+                .contains(
+                        "\"value\":\"after\"", "\"next\":\"" + gateway.inToken("mixed") + ":0=6\"");
         assertThat(http.get("/topics/mixed/records?from=mixed:0=4").body())
                 .startsWith("{\"records\":[],\"next\":\"" + gateway.inToken("mixed") + ":0=6\"}");
         assertThat(values(http.get("/topics/mixed/records?from=-2").body()))

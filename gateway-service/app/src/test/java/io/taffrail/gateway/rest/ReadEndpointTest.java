@@ -139,7 +139,8 @@ class ReadEndpointTest {
                 .doesNotContain("\"offset\":3,")
                 .endsWith("\"next\":\"" + gateway.inToken("searched") + ":0=5\"}\n");
         assertThat(http.get("/topics/searched/records?wait=60&filter=key=nobody").body())
-                .isEqualTo("{\"records\":[],\"next\":\"" + gateway.inToken("searched") + ":0=5\"}\n");
+                .isEqualTo(
+                        "{\"records\":[],\"next\":\"" + gateway.inToken("searched") + ":0=5\"}\n");
         assertThat(http.get("/topics/searched/records?filter=what=").statusCode()).isEqualTo(400);
     }
 

@@ -88,9 +88,12 @@ class SearchTest {
                         "id: " + gateway.inToken("events") + ":0=5\nevent: record\ndata: {")
                 .containsPattern(
                         "event: done\ndata: \\{\"records\":5,\"total\":5,\"bytes\":\\d+,\"found\":2,"
-                                + "\"partitions\":\\[0],\"next\":\"" + gateway.inToken("events") + ":0=5\",\"reason\":\"end\"}\n\n$");
+                                + "\"partitions\":\\[0],\"next\":\""
+                                + gateway.inToken("events")
+                                + ":0=5\",\"reason\":\"end\"}\n\n$");
         assertThat(http.get("/topics/events/records?search=order&limit=2", "Accept", EVENTS).body())
-                .contains("\"next\":\"" + gateway.inToken("events") + ":0=2\",\"reason\":\"limit\"");
+                .contains(
+                        "\"next\":\"" + gateway.inToken("events") + ":0=2\",\"reason\":\"limit\"");
         assertThat(
                         http.get("/topics/events/sse?search=order", "Last-Event-ID", "events:0=4")
                                 .body())
@@ -186,7 +189,10 @@ class SearchTest {
         }
         assertThat(all).containsExactly("0/0", "2/0", "1/0", "1/1", "0/1", "2/1", "0/2", "2/2");
         assertThat(http.get("/topics/times/records?order=time&from=" + from).body())
-                .isEqualTo("{\"records\":[],\"next\":\"" + gateway.inToken("times") + ":0=3,1=2,2=3\"}\n");
+                .isEqualTo(
+                        "{\"records\":[],\"next\":\""
+                                + gateway.inToken("times")
+                                + ":0=3,1=2,2=3\"}\n");
         assertThat(http.get("/topics/times/records?order=size").statusCode()).isEqualTo(400);
         assertThat(http.get("/topics/times/sse?order=time").statusCode()).isEqualTo(400);
     }
@@ -221,7 +227,9 @@ class SearchTest {
         String path = "/topics/odd/records";
         assertThat(http.get(path + "?search=x").body())
                 .isEqualTo(
-                        "{\"records\":[],\"next\":\"" + gateway.inToken("odd") + ":0=0\",\"searched\":{\"records\":0,"
+                        "{\"records\":[],\"next\":\""
+                                + gateway.inToken("odd")
+                                + ":0=0\",\"searched\":{\"records\":0,"
                                 + "\"total\":0,\"bytes\":0,\"found\":0,\"partitions\":[0],"
                                 + "\"reason\":\"end\"}}\n");
         http.post(path, new byte[] {(byte) 0xff, 'n', 'e', 'e', 'd', 'l', 'e', 0});
@@ -248,8 +256,8 @@ class SearchTest {
         assertThat(http.get(path).statusCode()).isEqualTo(404);
         fill("moving", 2, 6);
         String deleted = gateway.inToken("moving");
-deleteAtNextFetch("moving");
-assertThat(http.get(path, "Accept", EVENTS).body())
+        deleteAtNextFetch("moving");
+        assertThat(http.get(path, "Accept", EVENTS).body())
                 .contains(
                         "event: error\ndata: {\"type\":\"error\",\"error\":{\"error_code\":40401,",
                         "\"retryable\":false},\"next\":\"" + deleted + ":0=0,1=0\"}")

@@ -435,7 +435,8 @@ class TableApiTest {
             put("events/table/" + key, "v");
         }
         String path = "/topics/events/sse?from=table&filter=key=a";
-        assertThat(firstEvent(path)).containsExactly("id: " + gateway.inToken("events") + ":0=3", "2");
+        assertThat(firstEvent(path))
+                .containsExactly("id: " + gateway.inToken("events") + ":0=3", "2");
         put("events/table/a", "w");
         put("events/table/a", "x");
         assertThat(firstEvent(path, "Last-Event-ID", "events:0=3"))

@@ -50,7 +50,8 @@ class OperationsTest {
     void batchingIsRequestedInTheQuery() throws Exception {
         addTopic("batched", 3);
         try (var probe = SocketProbe.open(gateway, "/topics/batched/ws?from=earliest&batch=10")) {
-            assertThat(probe.hear("records")).contains("\"resume\":\"" + gateway.inToken("batched") + ":0=");
+            assertThat(probe.hear("records"))
+                    .contains("\"resume\":\"" + gateway.inToken("batched") + ":0=");
         }
     }
 
@@ -63,11 +64,16 @@ class OperationsTest {
                     .isEqualTo(
                             "{\"type\":\"subscribed\",\"id\":\"s\",\"partitions\":[{\"topic\":"
                                     + "\"followed\",\"partition\":0,\"position\":0,\"end\":2}],"
-                                    + "\"resume\":\"" + gateway.inToken("followed") + ":0=0\"}");
+                                    + "\"resume\":\""
+                                    + gateway.inToken("followed")
+                                    + ":0=0\"}");
             assertThat(probe.hear("records")).startsWith("{\"type\":\"records\",\"id\":\"s\",");
             assertThat(probe.hear("caught_up")).contains("\"id\":\"s\"");
             post("followed", "2");
-            assertThat(probe.hear()).contains("\"offset\":2,", "\"resume\":\"" + gateway.inToken("followed") + ":0=3\"");
+            assertThat(probe.hear())
+                    .contains(
+                            "\"offset\":2,",
+                            "\"resume\":\"" + gateway.inToken("followed") + ":0=3\"");
         }
     }
 

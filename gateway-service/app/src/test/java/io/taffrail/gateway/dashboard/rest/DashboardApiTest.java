@@ -18,6 +18,7 @@ import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerCountersRequest;
 import io.taffrail.protocol.wire.BrokerCountersResponse;
 import io.taffrail.protocol.wire.BrokerStatsRequest;
+import io.taffrail.protocol.wire.ReportReplicasRequest;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -47,6 +48,9 @@ class DashboardApiTest {
         client = HttpClient.newHttpClient();
         gateway.cluster().addBroker(2);
         gateway.cluster().holdReplication();
+        // A replica's report would make it the leader of a partition that a test has taken offline.
+        gateway.cluster()
+                .intercept(ReportReplicasRequest.class, (_, _) -> new CompletableFuture<>());
         gateway.cluster()
                 .intercept(
                         BrokerStatsRequest.class,
