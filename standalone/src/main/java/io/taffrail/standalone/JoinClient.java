@@ -129,10 +129,7 @@ final class JoinClient {
                                 : "the invitation is invalid, used or expired: " + INVITE);
             }
             JsonNode json = JsonMapper.shared().readTree(response.body());
-            if (response.statusCode() == 422 && response.body().contains("Unrecognized field")) {
-                throw failure(
-                        "it runs an earlier release: upgrade all nodes of the cluster to this node's release, and then join again");
-            }
+
             if (response.statusCode() >= 300) {
                 throw failure(
                         response.statusCode() == 404

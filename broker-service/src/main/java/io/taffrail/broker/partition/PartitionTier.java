@@ -114,7 +114,7 @@ final class PartitionTier {
 
     /**
      * Repeats {@link ReplicaRead#isUnconfirmed} with the tier, because the leader does not check an
-     * empty log, and a leader of an earlier version checks none.
+     * empty log.
      */
     LeaderResponse verify(PartitionLog log, LeaderResponse response) {
         return response instanceof LeaderResponse.Records records

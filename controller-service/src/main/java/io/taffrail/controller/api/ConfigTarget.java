@@ -123,8 +123,7 @@ record ConfigTarget(byte type, String name) {
     }
 
     /**
-     * Values are normalized before they are logged, so that controllers of earlier builds interpret
-     * them identically.
+     * Values are normalized before they are logged, so that every release replays them identically.
      */
     private static List<ConfigEdit> canonical(ConfigCatalogue catalogue, List<ConfigEdit> edits) {
         return edits.stream()

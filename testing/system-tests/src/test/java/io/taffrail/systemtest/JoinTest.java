@@ -236,14 +236,6 @@ class JoinTest {
                 "cannot reach the broker at " + closed);
     }
 
-    @Test
-    void joiningAnEarlierReleaseAdvisesAnUpgrade() throws Exception {
-        assertJoinFails(
-                422,
-                "{\"error_code\":422,\"message\":\"Unrecognized field: settings. The valid fields are [host, port].\"}",
-                "it runs an earlier release: upgrade");
-    }
-
     private void assertJoinFails(int status, String response, String message) throws Exception {
         byte[] admission = response.getBytes(UTF_8);
         var gateway = HttpServer.create(new InetSocketAddress("127.0.0.1", FreePorts.next()), 0);

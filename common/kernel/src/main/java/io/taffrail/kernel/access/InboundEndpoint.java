@@ -56,12 +56,9 @@ public record InboundEndpoint(
         secrets = List.copyOf(secrets);
     }
 
-    /** The level from which every gateway knows its sender. */
+    /** The level from which a logged command can have its sender. */
     public short level() {
-        return levelOf(settings);
-    }
 
-    public static short levelOf(Map<String, String> settings) {
         return FIRST_SENDERS.contains(settings.getOrDefault("sender", "url"))
                 ? RulesLevels.INBOUND
                 : RulesLevels.DELIVERY_NOTICES;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The groups that an external issuer lists for a user. Two reserved names say whether the list is
- * complete. They are part of the list, so that every copy of it keeps them, also at older nodes.
+ * complete. They are part of the list, so that every copy of it keeps them.
  */
 public final class TokenGroups {
 
@@ -26,8 +26,8 @@ public final class TokenGroups {
                         .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** What remains of a long list below {@code RulesLevels.GROUP_LISTS}. */
-    public static Set<String> shortened(Set<String> groups, AccessImage users) {
+    /** Reads stored data: what earlier releases kept of a long list. */
+    private static Set<String> shortened(Set<String> groups, AccessImage users) {
         return users.acls().stream()
                 .map(Acl::principal)
                 .filter(each -> each.type().equals(Principal.GROUP))
@@ -48,7 +48,7 @@ public final class TokenGroups {
                         || groups.contains(COMPLETE)
                         || !shortened(groups, users).equals(groups)
                 ? null
-                : "some groups of the creator %s may not have been stored, so their ACLs would not apply: at taffrail.rules level 11 or above, sign in and %s"
+                : "some groups of the creator %s may not have been stored, so their ACLs would not apply: sign in and %s"
                         .formatted(creator.principal(), renewal);
     }
 }

@@ -67,11 +67,6 @@ public record Webhook(
         return new Webhook(id, newRevision, url, concurrency, creator, authorizedMs, newSecrets);
     }
 
-    /** Gateways of earlier releases cannot parse such a URL. */
-    public boolean hasUnderscoreInHost() {
-        return URI.create(url).getHost() == null;
-    }
-
     /** The URL without its path and query, which can contain a credential. */
     public String origin() {
         URI uri = URI.create(url);

@@ -159,7 +159,7 @@ public final class EffectiveConfigs {
         }
     }
 
-    /** Controllers of two releases must elect the same leader. */
+    /** Reads stored data: a replay must elect the leader that was elected then. */
     private boolean isElectedByEarlierRules(ConfigKey key) {
         return key.name().equals(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE)
                 && image.featureLevel(RulesLevels.FEATURE) < RulesLevels.CLEAN_STATE_ELECTIONS;

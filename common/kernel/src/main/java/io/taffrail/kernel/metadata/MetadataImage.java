@@ -218,11 +218,6 @@ public final class MetadataImage {
         return features.levels().getOrDefault(feature, (short) 0);
     }
 
-    /** Whether the cluster is at level {@link RulesLevels#UNREAD_RECORDS} or above. */
-    public boolean reportsLosses() {
-        return rulesLevel() >= RulesLevels.UNREAD_RECORDS;
-    }
-
     /** The level of {@link RulesLevels#FEATURE}; 0 before the cluster is created. */
     public short rulesLevel() {
         return featureLevel(RulesLevels.FEATURE);

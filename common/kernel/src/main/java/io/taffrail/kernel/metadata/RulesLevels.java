@@ -12,14 +12,14 @@ public record RulesLevels(short min, short max) {
     /** The name of the feature that holds the level. */
     public static final String FEATURE = "taffrail.rules";
 
-    /** What this build supports. docs/reference/feature-levels.md lists what each level enables. */
+    /** The levels at which this build serves. A controller also replays all lower ones. */
     public static final RulesLevels SUPPORTED = new RulesLevels((short) 11, (short) 11);
+
+    // The levels below read stored data: a controller decides each logged command again, by the
+    // rules of the level that its log had. Brokers and gateways must not use them.
 
     /** The level from which gateways coordinate groups. */
     public static final short COORDINATED_GROUPS = 3;
-
-    /** The level from which every broker can replicate a compacted log. */
-    public static final short COMPACTED_LOGS = 5;
 
     /** The level from which every node can take part in transactions. */
     public static final short TRANSACTIONS = 5;
@@ -32,20 +32,6 @@ public record RulesLevels(short min, short max) {
 
     /** The level from which {@link StateTopics} need no override to forbid unclean elections. */
     public static final short CLEAN_STATE_ELECTIONS = 6;
-
-    /** From this level on, a conditional append may name its topic by id. */
-    public static final short TOPIC_ID_IN_APPEND_IF = 6;
-
-    /**
-     * The level from which idempotency keys belong to a transaction's topics and a token's keys.
-     */
-    public static final short SCOPED_IDEMPOTENCY_KEYS = 6;
-
-    /** Resume tokens name the ids of their topics, which older gateways cannot read. */
-    public static final short CURSOR_TOPIC_IDS = 6;
-
-    /** From this level on, controllers can validate deletions, reassignments and elections. */
-    public static final short VALIDATE_ONLY = 6;
 
     /** From this level on, keys record their origin, and users have groups and an audit trail. */
     public static final short ACCOUNTS = 6;
@@ -62,14 +48,6 @@ public record RulesLevels(short min, short max) {
     /** From this level on, any follower can depose a leader that lacks its committed records. */
     public static final short COMPARED_REPLICAS = 7;
 
-    /**
-     * From this level on, lag thresholds are dynamic, and a webhook's host can have an underscore.
-     */
-    public static final short NOTIFICATIONS = 7;
-
-    /** From this level on, pending offsets and EndOffsets name the start of their transaction. */
-    public static final short FENCED_OFFSETS = 7;
-
     /** From this level on, a group records who configured its dead letters. */
     public static final short DEAD_LETTER_CREATORS = 7;
 
@@ -78,18 +56,6 @@ public record RulesLevels(short min, short max) {
 
     /** From this level on, the controller's minimum ISR ignores replicas that are being added. */
     public static final short MINIMUM_WITHOUT_ADDED = 7;
-
-    /** From this level on, the queue workers of gateways have share sessions. */
-    public static final short WORKER_SESSIONS = 7;
-
-    /** From this level on, the owner of idempotency keys can use spare transactional ids. */
-    public static final short SPARE_KEY_IDS = 7;
-
-    /**
-     * From this level on, a stored schema reference to the latest version includes its pinned
-     * version.
-     */
-    public static final short PINNED_REFERENCES = 7;
 
     /** From this level on, backups can be restored, and the time of the last one is recorded. */
     public static final short BACKUPS = 7;
@@ -109,12 +75,6 @@ public record RulesLevels(short min, short max) {
      */
     public static final short TIER_RULES = 9;
 
-    /** From this level on, controllers with a node secret require it of each other. */
-    public static final short QUORUM_SECRET = 9;
-
-    /** From this level on, the journal can have the only copy of a record, also after a kill. */
-    public static final short WRITE_BEHIND = 9;
-
     /** From this level on, topics can have inbound endpoints. */
     public static final short INBOUND = 9;
 
@@ -133,14 +93,8 @@ public record RulesLevels(short min, short max) {
     /** From this level on, brokers declare a file system that ignores letter case. */
     public static final short LETTER_CASE = 10;
 
-    /** From this level on, gateways ask brokers what uses their disks. */
-    public static final short DISK_ACTIVITIES = 10;
-
     /** From this level on, a cluster can be passive, and gateways declare their alerts topic. */
     public static final short PASSIVE_MODE = 10;
-
-    /** From this level on, mirrors mark the copies of consumer groups and the topics of drills. */
-    public static final short DRILLS = 10;
 
     /**
      * From this level on, inbound endpoints know more senders, gateways share their notices, and a
@@ -148,31 +102,14 @@ public record RulesLevels(short min, short max) {
      */
     public static final short DELIVERY_NOTICES = 10;
 
-    /** From this level on, the tombstone of a delivery differs from that of a producer. */
-    public static final short MARKED_RELEASES = 10;
-
     /** From this level on, a topic can keep the records that named groups have not finished. */
     public static final short UNREAD_RECORDS = 11;
 
     /** From this level on, the metadata has the groups that do not fit into a cookie or token. */
     public static final short GROUP_LISTS = 11;
 
-    /**
-     * From this level on, every node resolves Confluent's GUID of a schema with metadata or rules.
-     */
-    public static final short CONFLUENT_GUIDS = 11;
-
-    /** From this level on, there are streams groups, whose records older gateways skip. */
+    /** From this level on, there are streams groups. */
     public static final short STREAMS_GROUPS = 11;
-
-    /** From this level on, every gateway accepts a stream's receipts. */
-    public static final short STREAM_RECEIPTS = 11;
-
-    /** From this level on, a write with an idempotency key can commit offsets as a group member. */
-    public static final short KEYED_MEMBERS = 11;
-
-    /** From this level on, a gateway's fetch names the largest batch that it can hold. */
-    public static final short BATCH_LIMITS = 11;
 
     /** From this level on, an election prefers an empty log to those that end before its start. */
     public static final short RANKED_EMPTY_LOGS = 11;

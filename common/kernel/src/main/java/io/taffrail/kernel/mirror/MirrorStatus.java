@@ -6,7 +6,6 @@ import io.taffrail.kernel.metadata.FieldWriter;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -98,25 +97,6 @@ public record MirrorStatus(long reportedMs, List<Partition> partitions) {
 
     public MirrorStatus {
         partitions = List.copyOf(partitions);
-    }
-
-    /** This status with the problem in its first partition, unless it already has a problem. */
-    public MirrorStatus orWith(Problem problem) {
-        if (hasProblem()) {
-            return this;
-        }
-        List<Partition> changed = new ArrayList<>(partitions);
-        Partition first = changed.getFirst();
-        changed.set(
-                0,
-                new Partition(
-                        first.sourceEndOffset(),
-                        first.copiedEndOffset(),
-                        first.copiedUpToMs(),
-                        first.lastEpoch(),
-                        first.lastCrc(),
-                        problem));
-        return new MirrorStatus(reportedMs, changed);
     }
 
     public boolean isStopped(long nowMs) {

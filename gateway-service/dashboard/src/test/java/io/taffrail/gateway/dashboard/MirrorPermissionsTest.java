@@ -54,8 +54,11 @@ class MirrorPermissionsTest {
 
     private static String shown(Problem.Kind kind, Access access) {
         MirrorStatus status =
-                new MirrorStatus(0, List.of(MirrorStatus.Partition.NOT_KNOWN))
-                        .orWith(new Problem(kind, TEXT));
+                new MirrorStatus(
+                        0,
+                        List.of(
+                                new MirrorStatus.Partition(
+                                        -1, -1, -1, -1, 0, new Problem(kind, TEXT))));
         return MirrorViews.Copy.of(new MirroredTopic("orders", 1, status, 0, 0), 0, access)
                 .problem();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.cli.command.CommandConfig;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.systemtest.Program;
 import io.taffrail.systemtest.TaffrailCommand;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs docs/guides/cluster.md under load. {@code -Dprevious=DIR} names a built earlier release that
- * writes the first node's data; without it, this build does, and is then lowered to level 5.
+ * writes the first node's data; without it, this build does.
  */
 @Tag("system")
 @Tag("swarm")
@@ -133,16 +133,6 @@ class GrowTest {
             var offsets =
                     Map.of(new TopicPartition(GrowingLoad.TOPIC, 3), new OffsetAndMetadata(2));
             admin.alterConsumerGroupOffsets("idle", offsets).all().get();
-            if (previous == null) {
-                admin.updateFeatures(
-                                Map.of(
-                                        "taffrail.rules",
-                                        new FeatureUpdate(
-                                                (short) 5,
-                                                FeatureUpdate.UpgradeType.SAFE_DOWNGRADE)))
-                        .all()
-                        .get();
-            }
 
             growToThree(load);
             loseTheFirstNode(load);
@@ -170,10 +160,8 @@ class GrowTest {
         GrowingNode first = nodes.get(0);
         first.stop();
         first.up("--cluster");
-        assertThat(run(first, "cluster finalize-upgrade --dry-run"))
-                .contains("would raise taffrail.rules from level");
         assertThat(run(first, "cluster finalize-upgrade"))
-                .contains("raised taffrail.rules from level");
+                .contains("" + RulesLevels.SUPPORTED.max());
 
         // An interrupted join, which the same command resumes, while another node joins.
         String[] second = joining(first);

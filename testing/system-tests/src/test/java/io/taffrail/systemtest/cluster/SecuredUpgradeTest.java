@@ -43,8 +43,12 @@ class SecuredUpgradeTest {
                 for (GrowingNode node : cluster.nodes) {
                     restart(cluster, node, GrowingNode.LAUNCHER, load);
                 }
+                boolean addsLevel =
+                        cluster.run("cluster finalize-upgrade --dry-run").contains("would raise");
                 restart(cluster, cluster.nodes.getLast(), previous, load);
-                assertThat(cluster.attempt("cluster finalize-upgrade").exitCode()).isNotZero();
+                assertThat(cluster.attempt("cluster finalize-upgrade").exitCode() != 0)
+                        .as("an earlier node keeps the level from being raised")
+                        .isEqualTo(addsLevel);
                 restart(cluster, cluster.nodes.getLast(), GrowingNode.LAUNCHER, load);
 
                 assertThat(cluster.run("cluster finalize-upgrade"))
