@@ -1,14 +1,12 @@
 package io.taffrail.protocol.security;
 
 import java.io.ByteArrayOutputStream;
-import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Encodes and splits ASN.1 values (DER), for which the JDK has no public API. */
+/** Encodes ASN.1 values (DER), for which the JDK has no public API. */
 final class Der {
 
-    static final int OCTET_STRING = 0x04;
     static final int GENERALIZED_TIME = 0x18;
     private static final int SEQUENCE = 0x30;
 
@@ -40,21 +38,5 @@ final class Der {
         }
         Arrays.stream(parts).forEach(out::writeBytes);
         return out.toByteArray();
-    }
-
-    /** The first field of a sequence, with its tag and length. The sequence must be valid. */
-    static byte[] firstField(byte[] sequence) {
-        int start = headerBytes(sequence, 0);
-        int header = headerBytes(sequence, start);
-        int length =
-                header == 2
-                        ? sequence[start + 1]
-                        : new BigInteger(1, sequence, start + 2, header - 2).intValueExact();
-        return Arrays.copyOfRange(sequence, start, start + header + length);
-    }
-
-    private static int headerBytes(byte[] bytes, int start) {
-        int first = Byte.toUnsignedInt(bytes[start + 1]);
-        return 2 + (first < LONG_FORM ? 0 : first - LONG_FORM);
     }
 }

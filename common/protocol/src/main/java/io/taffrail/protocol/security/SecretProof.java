@@ -1,9 +1,11 @@
 package io.taffrail.protocol.security;
 
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -35,8 +37,11 @@ final class SecretProof {
                         subject(chain[0], secret).getEncoded(),
                         chain[0].getPublicKey().getEncoded());
         X509Certificate[] extended = Arrays.copyOf(chain, chain.length + 1);
+        var encoded =
+                new ByteArrayInputStream(Der.sequence(content, SHA256_WITH_RSA, NO_SIGNATURE));
         extended[chain.length] =
-                Pem.certificate(Der.sequence(content, SHA256_WITH_RSA, NO_SIGNATURE));
+                (X509Certificate)
+                        CertificateFactory.getInstance("X.509").generateCertificate(encoded);
         return extended;
     }
 

@@ -96,6 +96,9 @@ class CertificateFormatsTest {
                 "digitalSignature");
         assertRejected(settings(directory.resolve("client.crt")), "there are 0 private keys");
         assertRejected(settings(directory.resolve("client.key")), "there is no certificate");
+        assertRejected(
+                settings(authority.joined("two.pem", "client.key", "signer.key", "signer.crt")),
+                "there are 2 private keys");
         authority.issued("rsa", "genrsa -traditional 2048", SERVER);
         assertRejected(
                 settings(authority.joined("mixed.pem", "rsa.key", "signer.crt")), "does not match");
