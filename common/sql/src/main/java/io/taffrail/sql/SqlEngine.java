@@ -27,6 +27,7 @@ public final class SqlEngine implements AutoCloseable {
     private final RecordsFunction records;
     private final Connection engine;
     private final StatementParser parser;
+    private final FetchCheck fetches = new FetchCheck(DuckDBChunkedResult.class);
     private volatile @Nullable Statement running;
     private volatile boolean isCancelled;
 
@@ -90,7 +91,7 @@ public final class SqlEngine implements AutoCloseable {
     public void run(String statement, ResultSink sink) {
         try {
             TopicViewBinder.Bound bound = bind(statement);
-            var result = new TextResult(bound.columns());
+            var result = new TextResult(bound.columns(), fetches);
             try {
                 execute(
                         result.query(bound.statement(), parser),

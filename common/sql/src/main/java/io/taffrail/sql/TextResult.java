@@ -1,8 +1,6 @@
 package io.taffrail.sql;
 
 import io.taffrail.sql.ResultSink.ResultColumn;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +29,10 @@ final class TextResult {
 
     private final List<ResultColumn> columns;
     private final List<CellType> types;
+    private final FetchCheck fetches;
 
-    TextResult(List<ResultColumn> columns) {
+    TextResult(List<ResultColumn> columns, FetchCheck fetches) {
+        this.fetches = fetches;
         this.columns = columns;
         this.types = columns.stream().map(column -> CellType.parse(column.type())).toList();
     }
@@ -102,20 +102,7 @@ final class TextResult {
                 }
             }
         }
-        requireSuccess(chunks);
+        fetches.requireSuccess(chunks);
         return true;
-    }
-
-    /** A failed fetch looks like the end, and the driver's check for it is not public. */
-    private static void requireSuccess(DuckDBChunkedResult chunks) throws SQLException {
-        try {
-            Method check = DuckDBChunkedResult.class.getDeclaredMethod("checkError");
-            check.setAccessible(true);
-            check.invoke(chunks);
-        } catch (InvocationTargetException e) {
-            throw e.getCause() instanceof SQLException failure ? failure : new SQLException(e);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("This DuckDB driver cannot report a failed fetch.", e);
-        }
     }
 }

@@ -9,7 +9,6 @@ import io.taffrail.connect.type.Dialect;
 import io.taffrail.connect.type.Scalar;
 import io.taffrail.connect.type.Scalar.Kind;
 import io.taffrail.connect.worker.Unavailable;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -22,14 +21,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Utils;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The table of Iceberg's sink. Iceberg's classes are in that plugin's class loader, so they are
- * called by reflection.
- */
+/** The table of Iceberg's sink. */
 final class IcebergTable implements Destination {
 
     private static final Pattern DECIMAL = Pattern.compile("decimal\\((\\d+), ?(\\d+)\\)");
@@ -38,6 +33,7 @@ final class IcebergTable implements Destination {
     private final Map<String, String> connector;
     private final Map<String, String> catalogSettings;
     private final String name;
+    private final IcebergApi iceberg;
 
     IcebergTable(ClassLoader plugin, Map<String, String> connector) {
         this.plugin = plugin;
@@ -51,6 +47,7 @@ final class IcebergTable implements Destination {
             throw new ConfigException(
                     "TableRow requires one table in iceberg.tables, and iceberg.tables.evolve-schema-enabled=true.");
         }
+        this.iceberg = new IcebergApi(plugin);
     }
 
     @Override
@@ -69,38 +66,16 @@ final class IcebergTable implements Destination {
         }
         return inPlugin(
                 "The worker cannot read the Iceberg table " + name,
-                () -> {
-                    Object settings =
-                            type("connect.IcebergSinkConfig")
-                                    .getConstructor(Map.class)
-                                    .newInstance(connector);
-                    Object catalog = call("connect.CatalogUtils", "loadCatalog", null, settings);
-                    try (var _ = catalog instanceof AutoCloseable open ? open : null) {
-                        Object id = call("catalog.TableIdentifier", "parse", null, name);
-                        if (!(Boolean) call("catalog.Catalog", "tableExists", catalog, id)) {
-                            return Optional.empty();
-                        }
-                        Object schema =
-                                call(
-                                        "Table",
-                                        "schema",
-                                        call("catalog.Catalog", "loadTable", catalog, id));
-                        JsonNode json =
-                                JsonMapper.shared()
-                                        .readTree(
-                                                (String)
-                                                        call(
-                                                                "SchemaParser",
-                                                                "toJson",
-                                                                null,
-                                                                schema));
-                        if (json.findValues("required").stream().anyMatch(JsonNode::asBoolean)) {
-                            throw new ConfigException(
-                                    "It has required columns, which the sink would make optional. Drop their NOT NULL, or choose another --table.");
-                        }
-                        return Optional.of(new Table((Fields) column(json), Set.of(), Set.of()));
-                    }
-                });
+                () -> iceberg.schemaJson(connector, name).map(IcebergTable::table));
+    }
+
+    private static Table table(String schema) {
+        JsonNode json = JsonMapper.shared().readTree(schema);
+        if (json.findValues("required").stream().anyMatch(JsonNode::asBoolean)) {
+            throw new ConfigException(
+                    "It has required columns, which the sink would make optional. Drop their NOT NULL, or choose another --table.");
+        }
+        return new Table((Fields) column(json), Set.of(), Set.of());
     }
 
     @Override
@@ -121,21 +96,7 @@ final class IcebergTable implements Destination {
             // A REST catalog can issue the credentials itself.
             inPlugin(
                     "The worker cannot list the warehouse",
-                    () -> {
-                        try (var files =
-                                (AutoCloseable)
-                                        type("aws.s3.S3FileIO").getConstructor().newInstance()) {
-                            call("io.FileIO", "initialize", files, catalogSettings);
-                            return ((Iterable<?>)
-                                            call(
-                                                    "io.SupportsPrefixOperations",
-                                                    "listPrefix",
-                                                    files,
-                                                    warehouse + "/"))
-                                    .iterator()
-                                    .hasNext();
-                        }
-                    });
+                    () -> iceberg.hasFiles(catalogSettings, warehouse + "/"));
         }
     }
 
@@ -189,20 +150,5 @@ final class IcebergTable implements Destination {
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
-    }
-
-    private Class<?> type(String name) throws ClassNotFoundException {
-        return plugin.loadClass("org.apache.iceberg." + name);
-    }
-
-    private Object call(String type, String name, @Nullable Object target, Object... arguments)
-            throws ReflectiveOperationException {
-        for (Method method : type(type).getDeclaredMethods()) {
-            if (method.getName().equals(name) && method.getParameterCount() == arguments.length) {
-                method.setAccessible(true);
-                return method.invoke(target, arguments);
-            }
-        }
-        throw new NoSuchMethodException(type + "." + name);
     }
 }

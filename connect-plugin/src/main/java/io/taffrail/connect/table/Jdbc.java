@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import org.apache.kafka.common.config.ConfigException;
 
 /** Runs queries with the PostgreSQL or MySQL driver of another plugin. */
 public final class Jdbc {
 
-    private final ClassLoader plugin;
+    private final Driver driver;
     private final String url;
     private final Properties settings = new Properties();
 
@@ -23,23 +24,26 @@ public final class Jdbc {
      * @param settings of the driver, such as {@code user}
      */
     public Jdbc(ClassLoader plugin, String url, Map<String, String> settings) {
-        this.plugin = plugin;
         this.url = url;
+        this.driver =
+                driver(plugin, isMySql() ? "com.mysql.cj.jdbc.Driver" : "org.postgresql.Driver");
         this.settings.put("socketTimeout", isMySql() ? "30000" : "30");
         this.settings.putAll(settings);
     }
 
+    private static Driver driver(ClassLoader plugin, String name) {
+        try {
+            return plugin.loadClass(name).asSubclass(Driver.class).getConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new ConfigException(
+                    "The connector's plugin lacks the driver %s. Use the plugin from `taffrail connector install`."
+                            .formatted(name));
+        }
+    }
+
     /** The rows as text, in which a PostgreSQL boolean is t or f, and null is empty. */
     public List<List<String>> query(String sql, String... parameters) {
-        try (Connection connection =
-                        ((Driver)
-                                        plugin.loadClass(
-                                                        isMySql()
-                                                                ? "com.mysql.cj.jdbc.Driver"
-                                                                : "org.postgresql.Driver")
-                                                .getConstructor()
-                                                .newInstance())
-                                .connect(url, settings);
+        try (Connection connection = driver.connect(url, settings);
                 PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
                 statement.setString(i + 1, parameters[i]);
@@ -53,7 +57,7 @@ public final class Jdbc {
                 rows.add(row);
             }
             return rows;
-        } catch (SQLException | ReflectiveOperationException e) {
+        } catch (SQLException e) {
             throw new Unavailable("The worker cannot query the database", e);
         }
     }

@@ -46,7 +46,8 @@ public final class RunningWorker {
             return field.get(owner);
         } catch (ReflectiveOperationException e) {
             throw new ConnectException(
-                    "Taffrail's plugin does not support this version of Kafka Connect. Use the worker of `taffrail connect`.",
+                    "Taffrail's plugin does not support this version of Kafka Connect, which has no field %s.%s. Use the worker of `taffrail connect`."
+                            .formatted(type.getName(), name),
                     e);
         }
     }

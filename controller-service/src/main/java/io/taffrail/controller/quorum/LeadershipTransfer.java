@@ -43,6 +43,8 @@ final class LeadershipTransfer {
     private final QuorumConfig config;
     private final RaftServer server;
     private final Clock clock;
+    private final Method endOfTransfer =
+            endOfTransfer("org.apache.ratis.server.impl.RaftServerImpl");
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
 
@@ -94,14 +96,24 @@ final class LeadershipTransfer {
     /**
      * If the request to the successor fails immediately, Ratis 3.3.0 reports the failure but keeps
      * the transfer pending, and rejects all writes until the next election. No public method ends a
-     * transfer.
+     * transfer. The private one is looked up when the controller starts.
      */
-    private void endTransfer() throws IOException {
-        RaftServer.Division division = server.getDivision(RatisNames.GROUP);
+    static Method endOfTransfer(String divisionClass) {
         try {
-            Method end = division.getClass().getDeclaredMethod("onGroupLeaderElected");
+            Method end = Class.forName(divisionClass).getDeclaredMethod("onGroupLeaderElected");
             end.setAccessible(true);
-            end.invoke(division);
+            return end;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(
+                    "this version of Ratis has no method %s.onGroupLeaderElected(): use the Ratis jars of this release"
+                            .formatted(divisionClass),
+                    e);
+        }
+    }
+
+    private void endTransfer() throws IOException {
+        try {
+            endOfTransfer.invoke(server.getDivision(RatisNames.GROUP));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot end a failed transfer of leadership", e);
         }
