@@ -8,6 +8,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.taffrail.gateway.keys.Murmur2;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,9 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages("..api..", "..clusterclient.kafka..", "..group.topology")
+                // It calls only the hash function of Kafka's partitioner.
+                .and()
+                .doNotBelongToAnyOf(Murmur2.class)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.kafka..")

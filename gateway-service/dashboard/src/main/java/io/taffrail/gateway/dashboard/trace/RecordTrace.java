@@ -247,7 +247,7 @@ final class RecordTrace {
         boolean isExplicit = start.record().partition() != NewRecord.ANY_PARTITION;
         return new Placement(
                 isExplicit ? "asked" : key != null ? "key" : "any",
-                key == null ? null : Long.valueOf(Murmur2.hash(key) & 0x7fffffff),
+                key == null ? null : Long.valueOf(Murmur2.hash(key)),
                 start.topic().partitions().size());
     }
 
