@@ -39,7 +39,7 @@ final class Downloads {
     private final Supplier<CompletableFuture<Boolean>> refreshMetadata;
     private final TierCounters counters;
     private final Clock clock;
-    private final RateLimit rate;
+    private final TransferQueue rate;
     private final Chunks chunks;
     final DownloadCache<TierIndex> indexes;
     final DownloadCache<CachedBlock> blocks;
@@ -56,7 +56,7 @@ final class Downloads {
         this.counters = counters;
         this.clock = ports.clock();
         this.chunks = new Chunks(Math.max(64, ports.limits().blockBytes() / 64));
-        this.rate = new RateLimit(ports.downloadBytesPerSecond(), clock, ports.loop());
+        this.rate = new TransferQueue(ports.downloadBytesPerSecond(), clock, ports.loop());
         this.indexes =
                 new DownloadCache<>(
                         ports.pools().apply(NodeMemory.Use.REMOTE_INDEXES),

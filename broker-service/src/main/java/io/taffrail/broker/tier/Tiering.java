@@ -28,7 +28,7 @@ public final class Tiering {
     final SharedPool uploadMemory;
     final UploadWindow uploadWindow;
     final UploadBuffers uploadBuffers;
-    final RateLimit uploadRate;
+    final TransferQueue uploadRate;
 
     /** For sweeps and new replicas, which each hold a listing or an index. */
     final Permits chores;
@@ -55,7 +55,8 @@ public final class Tiering {
         this.uploadMemory = ports.pools().apply(NodeMemory.Use.UPLOADS);
         this.uploadBuffers = new UploadBuffers(uploadMemory.bytesMax());
         this.uploadWindow = new UploadWindow(ports.clock());
-        this.uploadRate = new RateLimit(ports.uploadBytesPerSecond(), ports.clock(), ports.loop());
+        this.uploadRate =
+                new TransferQueue(ports.uploadBytesPerSecond(), ports.clock(), ports.loop());
         this.uploads = new Permits(UPLOADS_AT_ONCE, ports.loop()::execute);
         this.chores = new Permits(CHORES_AT_ONCE, ports.loop()::execute);
         this.commits = new TierCommits(ports);

@@ -27,9 +27,7 @@ public final class PrintedTimes {
 
     private static final String DECIMAL = "\\d{1,19}(?:\\.\\d{1,20})?";
 
-    /** In a header, the UTF-8 of a micro sign arrives as two characters. */
-    private static final Pattern PART =
-            Pattern.compile("(" + DECIMAL + ")(ns|us|Â?µs|ms|s|m|h|d|w)");
+    private static final Pattern PART = Pattern.compile("(" + DECIMAL + ")(ns|us|µs|ms|s|m|h|d|w)");
 
     private static final Pattern PARTS = Pattern.compile("(?:" + PART + "){1,8}");
     private static final Pattern INTERVAL =
@@ -89,8 +87,13 @@ public final class PrintedTimes {
     private static BigDecimal unitMs(String unit) {
         return switch (unit) {
             case "ns" -> BigDecimal.ONE.movePointLeft(6);
-            case "us", "µs", "Âµs" -> BigDecimal.ONE.movePointLeft(3);
-            default -> BigDecimal.valueOf(Times.unitMs(unit));
+            case "us", "µs" -> BigDecimal.ONE.movePointLeft(3);
+            case "ms" -> BigDecimal.ONE;
+            case "s" -> BigDecimal.valueOf(1_000);
+            case "m" -> BigDecimal.valueOf(60_000);
+            case "h" -> BigDecimal.valueOf(3_600_000);
+            case "d" -> BigDecimal.valueOf(86_400_000);
+            default -> BigDecimal.valueOf(7 * 86_400_000L);
         };
     }
 

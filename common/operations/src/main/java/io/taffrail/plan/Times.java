@@ -24,8 +24,11 @@ public final class Times {
     private static final long EPOCH_MICROS_MAX = EPOCH_MS_MAX * 1_000;
 
     private static final Pattern NUMBER = Pattern.compile("\\d+");
-    private static final Pattern DURATION_PART = Pattern.compile("(\\d{1,9})(ms|s|m|h|d|w)");
-    private static final Pattern DURATION = Pattern.compile("(?:" + DURATION_PART + "){1,6}");
+
+    /**
+     * A position takes only this form of a printed duration, because 10:00:00 looks like a time.
+     */
+    private static final Pattern AGO = Pattern.compile("-?((?:\\d{1,9}(?:ms|s|m|h|d|w)){1,6})");
 
     /** A plus sign in a URL's query arrives as a space. */
     private static final Pattern TIME =
@@ -43,7 +46,7 @@ public final class Times {
     public static long durationMs(String text) {
         Long durationMs = PrintedTimes.durationMs(text);
         if (durationMs == null) {
-            durationMs = durationOrNull(text);
+            durationMs = isoDurationOrNull(text);
         }
         if (durationMs == null) {
             throw PlanException.invalid(
@@ -73,19 +76,13 @@ public final class Times {
 
     /** An instant, or a duration before now with an optional minus sign as in rpk; else null. */
     static @Nullable Long timeOrNull(String text, long nowMs) {
-        boolean isSigned = text.startsWith("-") && DURATION.matcher(text.substring(1)).matches();
-        Long agoMs = durationOrNull(isSigned ? text.substring(1) : text);
+        Matcher ago = AGO.matcher(text);
+        Long agoMs =
+                ago.matches() ? PrintedTimes.durationMs(ago.group(1)) : isoDurationOrNull(text);
         return agoMs == null ? instantOrNull(text) : Long.valueOf(Math.max(0, nowMs - agoMs));
     }
 
-    private static @Nullable Long durationOrNull(String text) {
-        if (DURATION.matcher(text).matches()) {
-            return DURATION_PART
-                    .matcher(text)
-                    .results()
-                    .mapToLong(part -> Long.parseLong(part.group(1)) * unitMs(part.group(2)))
-                    .sum();
-        }
+    private static @Nullable Long isoDurationOrNull(String text) {
         long durationMs;
         try {
             durationMs = Duration.parse(text).plusNanos(999_999).toMillis();
@@ -98,17 +95,6 @@ public final class Times {
                     text);
         }
         return durationMs;
-    }
-
-    static long unitMs(String unit) {
-        return switch (unit) {
-            case "ms" -> 1;
-            case "s" -> 1_000;
-            case "m" -> 60_000;
-            case "h" -> 3_600_000;
-            case "d" -> 86_400_000;
-            default -> 7 * 86_400_000L;
-        };
     }
 
     private static @Nullable Long instantOrNull(String text) {

@@ -2,6 +2,7 @@ package io.taffrail.gateway.consume;
 
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.memory.ByteBudget;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
@@ -20,7 +21,7 @@ final class PullAccumulator {
 
     private final Encoding encoding;
     private final long bytesMax;
-    private final PullBudget budget;
+    private final ByteBudget budget;
     private final List<PullPiece> pieces = new ArrayList<>();
     private long bytes;
     private long takenBytes;
@@ -28,7 +29,7 @@ final class PullAccumulator {
     private boolean isOverBudget;
     private @Nullable Rejection failure;
 
-    PullAccumulator(DataFormat format, long bytesMax, PullBudget budget) {
+    PullAccumulator(DataFormat format, long bytesMax, ByteBudget budget) {
         this.encoding = new Encoding(format, format, Framing.ELEMENT);
         this.bytesMax = bytesMax;
         this.budget = budget;
@@ -43,7 +44,8 @@ final class PullAccumulator {
     long add(FetchedChunk chunk, long position, long endOffset) throws CorruptBatchException {
         long reserved = chunk.heapBytes();
         // A repeated batch has a fixed end, and cannot be shortened.
-        if (!budget.reserve(reserved, endOffset == Long.MAX_VALUE ? 0 : takenBytes)) {
+        // A single poll may exceed the limit, or a larger record could never be read.
+        if (!budget.takeOrExceedAlone(reserved, endOffset == Long.MAX_VALUE ? 0 : takenBytes)) {
             isOverBudget = true;
             isFull = true;
             return position;

@@ -6,6 +6,7 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.GroupCalls.Position;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.PullRejectedException.Reason;
+import io.taffrail.gateway.memory.ByteBudget;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
@@ -70,7 +71,7 @@ public final class PullConsumer {
             String group,
             String name,
             PullOptions options,
-            PullBudget budget) {
+            ByteBudget budget) {
         this.services = services;
         this.group = group;
         this.name = name;

@@ -2,6 +2,7 @@ package io.taffrail.gateway.consume;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.consume.PullRejectedException.Reason;
+import io.taffrail.gateway.memory.ByteBudget;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +21,7 @@ public final class PullConsumers {
     private final ConcurrentHashMap<Key, Instance> instances = new ConcurrentHashMap<>();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicLong rejectedCount = new AtomicLong();
-    private final PullBudget budget;
+    private final ByteBudget budget;
 
     private record Key(String group, String name) {}
 
@@ -47,7 +48,7 @@ public final class PullConsumers {
     public PullConsumers(GroupServices services, PullLimits limits) {
         this.services = services;
         this.limits = limits;
-        this.budget = new PullBudget(limits.bytesMax());
+        this.budget = new ByteBudget(limits.bytesMax());
     }
 
     public int count() {
@@ -65,7 +66,7 @@ public final class PullConsumers {
 
     /** The memory used by polls in progress. */
     public long takenBytes() {
-        return budget.reservedBytes();
+        return budget.takenBytes();
     }
 
     /**

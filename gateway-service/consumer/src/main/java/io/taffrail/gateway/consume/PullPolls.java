@@ -4,6 +4,7 @@ import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
 import io.taffrail.gateway.consume.PullRejectedException.Reason;
+import io.taffrail.gateway.memory.ByteBudget;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class PullPolls {
     private final GroupServices services;
     private final String name;
     private final PullOptions options;
-    private final PullBudget budget;
+    private final ByteBudget budget;
     private final Supplier<PullSource> source;
     private final Semaphore wake;
 
@@ -69,7 +70,7 @@ final class PullPolls {
             GroupServices services,
             String name,
             PullOptions options,
-            PullBudget budget,
+            ByteBudget budget,
             Supplier<PullSource> source,
             Semaphore wake) {
         this.services = services;

@@ -6,6 +6,7 @@ import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.IndexSpace;
+import io.taffrail.gateway.memory.ByteBudget;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.TablePart;
@@ -41,7 +42,7 @@ public final class Tables implements TableSource, AutoCloseable {
     private final PartitionReader reader;
     private final Predicate<String> isCompacted;
     private final KnownSchemas schemas;
-    private final TableMemory memory;
+    private final ByteBudget memory;
     private final IndexSpace space;
     private final Clock clock;
     private final Scheduler scheduler;
@@ -68,7 +69,7 @@ public final class Tables implements TableSource, AutoCloseable {
         this.metadata = metadata;
         this.reader = reader;
         this.isCompacted = isCompacted;
-        this.memory = new TableMemory(space.bytesMax());
+        this.memory = new ByteBudget(space.bytesMax());
         this.clock = clock;
         this.scheduler = scheduler;
     }
@@ -290,7 +291,7 @@ public final class Tables implements TableSource, AutoCloseable {
         @Override
         public String describeLimit() {
             return "the tables of this gateway are limited to "
-                    + memory.bytesMax()
+                    + memory.limitBytes()
                     + " bytes, about 50 per key: "
                     + space.remedy();
         }

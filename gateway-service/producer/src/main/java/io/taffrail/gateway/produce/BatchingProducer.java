@@ -7,6 +7,7 @@ import io.taffrail.gateway.clusterclient.PartitionWriter;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.Murmur2;
+import io.taffrail.gateway.memory.ByteBudget;
 import io.taffrail.gateway.produce.StableKeys.Write;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
