@@ -52,13 +52,17 @@ final class TopicHold {
      *
      * @param positions by group; empty if the check does not need them
      */
-    private record Candidate(ExpiredRecords expired, Map<String, GroupPosition> positions) {
+    private record Candidate(ExpiredRecords expired, Map<String, HoldPosition> positions) {
         PartitionId id() {
             return expired.partition().id();
         }
 
-        GroupPosition of(String group) {
+        HoldPosition of(String group) {
             return Objects.requireNonNull(positions.get(group));
+        }
+
+        CompletableFuture<Void> onLoop(Runnable task) {
+            return CompletableFuture.runAsync(task, expired.partition().loop()::execute);
         }
     }
 
@@ -100,54 +104,45 @@ final class TopicHold {
     }
 
     CompletableFuture<Void> check(List<Partition> led, long producerExpirationMs) {
+        return findExpired(led)
+                .thenComposeAsync(expired -> locateGroups(candidates(expired)), worker)
+                .thenCompose(candidates -> deleteFinished(candidates, producerExpirationMs));
+    }
+
+    /** Omits the partitions that fail. */
+    private CompletableFuture<List<ExpiredRecords>> findExpired(List<Partition> led) {
         var found = led.stream().map(each -> ExpiredRecords.of(each, hold)).toList();
         return all(found.stream())
-                .exceptionally(_ -> null)
-                .thenComposeAsync(
-                        _ -> {
-                            List<Candidate> candidates =
-                                    found.stream()
-                                            .filter(each -> !each.isCompletedExceptionally())
-                                            .map(each -> candidate(each.join()))
-                                            .toList();
-                            held.keySet()
-                                    .retainAll(
-                                            candidates.stream()
-                                                    .map(Candidate::id)
-                                                    .collect(Collectors.toSet()));
-                            return locate(candidates)
-                                    .thenCompose(_ ->
-                                            all(
-                                                    candidates.stream()
-                                                            .map(each ->
-                                                                    CompletableFuture.runAsync(
-                                                                            () ->
-                                                                                    finish(
-                                                                                            each,
-                                                                                            producerExpirationMs),
-                                                                            each.expired
-                                                                                            .partition()
-                                                                                            .loop()
-                                                                                    ::execute))));
-                        },
-                        worker);
+                .handle((_, _) ->
+                        found.stream()
+                                .filter(each -> !each.isCompletedExceptionally())
+                                .map(CompletableFuture::join)
+                                .toList());
+    }
+
+    /** Also forgets what was held in other partitions. */
+    private List<Candidate> candidates(List<ExpiredRecords> expired) {
+        List<Candidate> candidates = expired.stream().map(this::candidate).toList();
+        held.keySet().retainAll(candidates.stream().map(Candidate::id).collect(Collectors.toSet()));
+        return candidates;
     }
 
     /** A misspelled group is reported before any record expires. */
     private Candidate candidate(ExpiredRecords expired) {
-        Map<String, GroupPosition> positions = new LinkedHashMap<>();
+        Map<String, HoldPosition> positions = new LinkedHashMap<>();
         if (!expired.isEmpty()
                 || !(expired.isLogEmpty() || located.contains(expired.partition().id()))) {
-            hold.groups().forEach(group -> positions.put(group, new GroupPosition()));
+            hold.groups().forEach(group -> positions.put(group, new HoldPosition()));
         }
         return new Candidate(expired, positions);
     }
 
-    private CompletableFuture<Void> locate(List<Candidate> candidates) {
+    /** Fills in the candidates' positions. A failure leaves them unknown. */
+    private CompletableFuture<List<Candidate>> locateGroups(List<Candidate> candidates) {
         List<Candidate> asked =
                 candidates.stream().filter(each -> !each.positions.isEmpty()).toList();
         if (asked.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+            return CompletableFuture.completedFuture(candidates);
         }
         Map<Integer, Long> logStarts = new HashMap<>();
         candidates.forEach(
@@ -155,21 +150,18 @@ final class TopicHold {
         return forGroups(asked, group -> readQueues(group, asked))
                 .thenCompose(_ -> sources.currentImage())
                 .thenComposeAsync(
-                        image ->
-                                forGroups(
-                                                asked,
-                                                group ->
-                                                        readDeadLetters(
-                                                                image, group, asked, logStarts))
-                                        .thenCompose(_ ->
-                                                forGroups(
-                                                        asked,
-                                                        group -> readCommits(image, group, asked))),
-                        worker)
+                        image -> readDeadLettersThenCommits(image, asked, logStarts), worker)
                 .exceptionally(failure -> {
                     hold.groups().forEach(group -> onFailure(group, asked, failure));
                     return null;
-                });
+                })
+                .thenApply(_ -> candidates);
+    }
+
+    private CompletableFuture<Void> readDeadLettersThenCommits(
+            MetadataImage image, List<Candidate> asked, Map<Integer, Long> logStarts) {
+        return forGroups(asked, group -> readDeadLetters(image, group, asked, logStarts))
+                .thenCompose(_ -> forGroups(asked, group -> readCommits(image, group, asked)));
     }
 
     private CompletableFuture<Void> forGroups(
@@ -268,29 +260,36 @@ final class TopicHold {
                 });
     }
 
+    private CompletableFuture<Void> deleteFinished(
+            List<Candidate> candidates, long producerExpirationMs) {
+        return all(
+                candidates.stream()
+                        .map(each -> each.onLoop(() -> finish(each, producerExpirationMs))));
+    }
+
     /** Runs on the partition's loop, where no queue can change before the deletion. */
     private void finish(Candidate candidate, long producerExpirationMs) {
         held.put(
                 candidate.id(),
                 hold.groups().stream().map(group -> heldBy(group, candidate)).toList());
-        Collection<GroupPosition> positions = candidate.positions.values();
+        Collection<HoldPosition> positions = candidate.positions.values();
         if (positions.isEmpty()) {
             return;
         }
-        if (positions.stream().allMatch(GroupPosition::isKnown)) {
+        if (positions.stream().allMatch(HoldPosition::isKnown)) {
             located.add(candidate.id());
         } else {
             located.remove(candidate.id());
         }
-        if (positions.stream().noneMatch(GroupPosition::isOutdated)) {
+        if (positions.stream().noneMatch(HoldPosition::isOutdated)) {
             candidate.expired.deleteBefore(
-                    positions.stream().mapToLong(GroupPosition::offset).min().orElseThrow(),
+                    positions.stream().mapToLong(HoldPosition::offset).min().orElseThrow(),
                     producerExpirationMs);
         }
     }
 
     private Held heldBy(String group, Candidate candidate) {
-        return candidate.positions.get(group) instanceof GroupPosition position
+        return candidate.positions.get(group) instanceof HoldPosition position
                 ? new Held(
                         topicId,
                         group,

@@ -58,8 +58,22 @@ public final class CheckResource {
                             connector.getOrDefault("topics", ""),
                             "connect-" + connector.get("name"));
             try (var registry = new RegistryLink(Map.of())) {
-                return new SinkCheck(destination, new StoredRecords(registry), sample)
-                        .run(settings, request.columns());
+                SinkCheck.Result result =
+                        new SinkCheck(destination, new StoredRecords(registry), sample)
+                                .run(settings, request.columns());
+                return Map.of(
+                        "setting",
+                        result.setting(),
+                        "columns",
+                        result.columns(),
+                        "records",
+                        result.records(),
+                        "mismatches",
+                        result.mismatches(),
+                        "keys_match",
+                        result.keysMatch(),
+                        "resumed",
+                        result.isResumed());
             }
         });
     }

@@ -33,41 +33,68 @@ record SinkCheck(Destination destination, StoredRecords stored, TopicSample samp
     private record Snapshot(Dialect dialect, Optional<Table> read) implements Destination {}
 
     /**
+     * @param setting the column types to store in the connector's settings
+     * @param columns all columns of the table, with the existing ones
+     * @param mismatches why records of the sample cannot be converted
+     * @param keysMatch whether each record's key equals the key of its row
+     */
+    record Result(
+            String setting,
+            String columns,
+            int records,
+            List<String> mismatches,
+            boolean keysMatch,
+            boolean isResumed) {}
+
+    /**
      * @param chosen types by path, such as {@code items.price}
      */
-    Map<String, Object> run(RowSettings given, Map<String, String> chosen) {
+    Result run(RowSettings given, Map<String, String> chosen) {
         destination.checkAccess();
         var table = new Snapshot(destination.dialect(), destination.read());
         if (sample.isResumed() && table.read().isEmpty()) {
             throw new ConfigException(
                     "A connector with this name has already read records, which the new table would lack. Choose another --name.");
         }
-        Fields existing = table.read().map(Table::columns).orElse(Fields.NONE);
-        Fields types = given.columns().plus(sampled());
-        for (Map.Entry<String, String> each : chosen.entrySet()) {
-            types =
-                    (Fields)
-                            replace(
-                                    types,
-                                    existing,
-                                    each.getKey(),
-                                    TypeNotation.scalar(each.getValue()));
-        }
-        types = ColumnNames.valid(existing, types.map(table.dialect()::column), table.dialect());
-        var assumed =
-                new Rows(
-                        table,
-                        stored,
-                        new RowSettings(types, given.key(), true, given.isOnlyTask()));
+        Fields types = columnTypes(table, given.columns(), chosen);
+        Rows assumed = rows(table, types, given, true);
         boolean keysMatch =
                 given.keysMatch()
                         && sample.records().stream().allMatch(record -> hasOwnKey(assumed, record));
-        var rows =
-                new Rows(
-                        table,
-                        stored,
-                        new RowSettings(types, given.key(), keysMatch, given.isOnlyTask()));
+        Rows rows = rows(table, types, given, keysMatch);
         chosen.forEach((path, type) -> requireApplied(rows.columns(), path, type));
+        // The conversion can add columns.
+        List<String> mismatches = mismatches(rows);
+        return new Result(
+                TypeNotation.write(types).toString(),
+                TypeNotation.write(rows.columns()).toString(),
+                sample.records().size(),
+                mismatches,
+                keysMatch,
+                sample.isResumed());
+    }
+
+    /** The user's choices override the configured types, to which the sample adds. */
+    private Fields columnTypes(Snapshot table, Fields configured, Map<String, String> chosen) {
+        Fields existing = table.read().map(Table::columns).orElse(Fields.NONE);
+        Fields wanted = withChosen(configured.plus(sampled()), existing, chosen);
+        return ColumnNames.valid(existing, wanted.map(table.dialect()::column), table.dialect());
+    }
+
+    private static Fields withChosen(Fields types, Fields existing, Map<String, String> chosen) {
+        ColumnType result = types;
+        for (Map.Entry<String, String> each : chosen.entrySet()) {
+            result = replace(result, existing, each.getKey(), TypeNotation.scalar(each.getValue()));
+        }
+        return (Fields) result;
+    }
+
+    private Rows rows(Snapshot table, Fields types, RowSettings given, boolean keysMatch) {
+        return new Rows(
+                table, stored, new RowSettings(types, given.key(), keysMatch, given.isOnlyTask()));
+    }
+
+    private List<String> mismatches(Rows rows) {
         List<String> mismatches = new ArrayList<>();
         for (SinkRecord record : sample.records()) {
             try {
@@ -76,19 +103,7 @@ record SinkCheck(Destination destination, StoredRecords stored, TopicSample samp
                 mismatches.add(String.valueOf(e.getMessage()));
             }
         }
-        return Map.of(
-                "setting",
-                TypeNotation.write(types).toString(),
-                "columns",
-                TypeNotation.write(rows.columns()).toString(),
-                "records",
-                sample.records().size(),
-                "mismatches",
-                mismatches,
-                "keys_match",
-                keysMatch,
-                "resumed",
-                sample.isResumed());
+        return mismatches;
     }
 
     private boolean hasOwnKey(Rows rows, SinkRecord record) {

@@ -24,7 +24,7 @@ class SinkCheckTest {
 
     private record Known(Dialect dialect, Optional<Table> read) implements Destination {}
 
-    private static Map<String, Object> check(
+    private static SinkCheck.Result check(
             String table, boolean isResumed, Map<String, String> chosen, String... values) {
         var destination =
                 new Known(
@@ -53,7 +53,7 @@ class SinkCheckTest {
 
     @Test
     void theWholeSampleAndTheUserChooseTheTypes() {
-        Map<String, Object> result =
+        SinkCheck.Result result =
                 check(
                         null,
                         false,
@@ -61,19 +61,16 @@ class SinkCheckTest {
                         "{'total':7,'items':[{'price':1}]}",
                         "{'total':12.5,'none':null}");
 
-        assertThat(result.get("columns"))
-                .isEqualTo(result.get("setting"))
+        assertThat(result.columns())
+                .isEqualTo(result.setting())
                 .isEqualTo(
                         "{\"total\":\"decimal(38,9)\",\"items\":[{\"price\":\"decimal(38,2)\"}]}");
-        assertThat(result.get("mismatches")).isEqualTo(List.of());
+        assertThat(result.mismatches()).isEqualTo(List.of());
     }
 
     @Test
     void onlyTheRecordsThatDoNotFitAreReported() {
-        assertThat(
-                        (List<?>)
-                                check(null, false, Map.of(), "{'a':1}", "{'a;':1}", "text")
-                                        .get("mismatches"))
+        assertThat(check(null, false, Map.of(), "{'a':1}", "{'a;':1}", "text").mismatches())
                 .hasSize(2);
     }
 

@@ -156,8 +156,7 @@ class DecodedSizeTest {
         await().until(() -> fetch.ring().endOffset() == 0);
 
         try (var other = new LargeBatchMemory()) {
-            other.fetch(
-                    _ -> CallResult.of(Runtime.getRuntime().maxMemory()), Long::longValue, _ -> {});
+            other.fetch(_ -> CallResult.of(Runtime.getRuntime().maxMemory()), Long::longValue);
             write(Compression.NONE, 1, "i".repeat(3 * MB));
             await().until(() -> LargeBatchMemory.usage().waitingCount() == 1);
             assertThat(fetch.ring().endOffset()).isZero();

@@ -23,9 +23,15 @@ public final class LargeBatchMemory implements AutoCloseable {
     private static final MemoryBudget OF_PROCESS =
             new MemoryBudget(BatchLimit.PROCESS_BYTES_MAX, 0, 0, 0);
 
+    private sealed interface Attempt<T> {}
+
+    private record Kept<T>(T result) implements Attempt<T> {}
+
+    /** Has no result, so that a dropped batch can be collected during the wait. */
+    private record NeedsRoom<T>(long bytes) implements Attempt<T> {}
+
     private final MemoryBudget budget;
     private @Nullable ReservedMemory reserved;
-    private long neededBytes;
     private Runnable beforeWait = () -> {};
 
     public LargeBatchMemory() {
@@ -54,61 +60,70 @@ public final class LargeBatchMemory implements AutoCloseable {
 
     /** Returns a result that may be kept until the next fetch, or until this is closed. Blocks. */
     public Read read(PartitionReader reader, Function<PartitionReader, Read> fetch) {
-        return fetch(
-                room -> fetch.apply(reader.withRoom(room)),
-                Read::withheldBytes,
-                Read::sizeBytes,
-                _ -> {});
+        return untilKept(room -> {
+            Read read = fetch.apply(reader.withRoom(room));
+            return attempt(read, read.withheldBytes(), read.sizeBytes());
+        });
     }
 
     /**
-     * The same for other kinds of fetches.
+     * Like {@link #read}, for another kind of fetch that has no effects.
      *
      * @param fetch takes the reserved bytes
+     */
+    public <T> CallResult<T> fetch(LongFunction<CallResult<T>> fetch, ToLongFunction<T> sizeBytes) {
+        return fetchOrUndo(fetch, sizeBytes, _ -> {});
+    }
+
+    /**
+     * Like {@link #fetch}, for a fetch that has effects, such as locking records.
+     *
      * @param undo reverts the effects of a fetch that is dropped, without waiting
      */
-    public <T> CallResult<T> fetch(
-            LongFunction<CallResult<T>> fetch, ToLongFunction<T> bytes, Consumer<T> undo) {
-        return fetch(
-                fetch,
-                result -> Read.withheldBytes(result),
-                result -> result.fold(bytes::applyAsLong, _ -> 0L),
-                result -> result.accept(undo, _ -> {}));
+    public <T> CallResult<T> fetchOrUndo(
+            LongFunction<CallResult<T>> fetch, ToLongFunction<T> sizeBytes, Consumer<T> undo) {
+        return untilKept(room -> {
+            CallResult<T> result = fetch.apply(room);
+            Attempt<CallResult<T>> attempt =
+                    attempt(
+                            result,
+                            Read.withheldBytes(result),
+                            result.fold(sizeBytes::applyAsLong, _ -> 0L));
+            if (attempt instanceof NeedsRoom) {
+                result.accept(undo, _ -> {});
+            }
+            return attempt;
+        });
     }
 
-    private <T> T fetch(
-            LongFunction<T> fetch,
-            ToLongFunction<T> withheldBytes,
-            ToLongFunction<T> bytes,
-            Consumer<T> undo) {
+    private <T> T untilKept(LongFunction<Attempt<T>> fetchWithRoom) {
         close();
         while (true) {
-            T kept = keep(fetch.apply(reservedBytes()), withheldBytes, bytes, undo);
-            if (kept != null) {
-                return kept;
-            }
-            if (!tryReserve(neededBytes)) {
-                beforeWait.run();
-                reserved = awaitRoom(neededBytes);
+            switch (fetchWithRoom.apply(reservedBytes())) {
+                case Kept<T>(T result) -> {
+                    return result;
+                }
+                case NeedsRoom<T>(long bytes) -> reserve(bytes);
             }
         }
     }
 
-    /** A separate method, so that no variable keeps a dropped batch during the wait. */
-    private <T> @Nullable T keep(
-            T result, ToLongFunction<T> withheldBytes, ToLongFunction<T> bytes, Consumer<T> undo) {
-        neededBytes = withheldBytes.applyAsLong(result);
-        if (neededBytes > 0) {
-            return null;
+    private <T> Attempt<T> attempt(T result, long withheldBytes, long sizeBytes) {
+        if (withheldBytes > 0) {
+            return new NeedsRoom<>(withheldBytes);
         }
-        neededBytes = bytes.applyAsLong(result);
-        if (!isLarge(neededBytes)) {
+        if (!isLarge(sizeBytes)) {
             close();
-        } else if (!tryReserve(neededBytes)) {
-            undo.accept(result);
-            return null;
+            return new Kept<>(result);
         }
-        return result;
+        return tryReserve(sizeBytes) ? new Kept<>(result) : new NeedsRoom<>(sizeBytes);
+    }
+
+    private void reserve(long bytes) {
+        if (!tryReserve(bytes)) {
+            beforeWait.run();
+            reserved = awaitRoom(bytes);
+        }
     }
 
     /**

@@ -50,7 +50,7 @@ class LargeBatchMemoryTest {
 
         var waiting =
                 CompletableFuture.supplyAsync(
-                        () -> second.fetch(broker, Long::longValue, dropped::add));
+                        () -> second.fetchOrUndo(broker, Long::longValue, dropped::add));
         await().until(() -> budget.waitingCount() == 1);
         first.close();
 
@@ -65,7 +65,8 @@ class LargeBatchMemoryTest {
         CallResult<Long> rejected =
                 CallResult.failure(new BatchLimit(0, 32 * MB).rejection(7, 33 << 20));
 
-        assertThat(first.fetch(_ -> rejected, Long::longValue, dropped::add)).isEqualTo(rejected);
+        assertThat(first.fetchOrUndo(_ -> rejected, Long::longValue, dropped::add))
+                .isEqualTo(rejected);
         assertThat(budget.takenBytes()).isZero();
     }
 
@@ -94,7 +95,7 @@ class LargeBatchMemoryTest {
     }
 
     private long fetch(LargeBatchMemory memory, long bytes) {
-        return memory.fetch(_ -> CallResult.of(bytes), Long::longValue, dropped::add)
+        return memory.fetchOrUndo(_ -> CallResult.of(bytes), Long::longValue, dropped::add)
                 .fold(size -> size, _ -> 0L);
     }
 }

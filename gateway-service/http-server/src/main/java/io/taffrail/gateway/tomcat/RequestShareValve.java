@@ -1,16 +1,18 @@
 package io.taffrail.gateway.tomcat;
 
+import io.taffrail.gateway.http.MonitoringPaths;
 import io.taffrail.gateway.http.Problem;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
 import org.apache.coyote.ActionCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Divides the requests in progress ({@link GatewayEndpoint}) into nested shares. Long polls leave
@@ -19,28 +21,16 @@ import org.apache.coyote.ActionCode;
  */
 final class RequestShareValve extends ValveBase {
 
-    private static final Set<String> MONITORING =
-            Set.of(
-                    "/healthz",
-                    "/healthy",
-                    "/readyz",
-                    "/ready",
-                    "/status/ready",
-                    "/_health",
-                    "/metrics");
-
     /** Enough for a burst of short requests to end. */
     private static final long WAIT_MS = 1_000;
 
-    private static final int POLLS = 0;
-    private static final int UPLOADS = 1;
-    private static final int OTHERS = 2;
+    private final Share polls = Share.of("long polls", 5);
+    private final Share uploads = Share.of("uploads and long polls", 6);
+    private final Share requests = Share.of("requests", 7);
 
-    private final List<Share> shares =
-            List.of(
-                    Share.of("long polls", 5),
-                    Share.of("uploads and long polls", 6),
-                    Share.of("requests", 7));
+    private final List<Share> ofPoll = List.of(polls, uploads, requests);
+    private final List<Share> ofUpload = List.of(uploads, requests);
+    private final List<Share> ofShortRequest = List.of(requests);
 
     private record Share(String name, int max, Semaphore permits) {
         static Share of(String name, int eighths) {
@@ -55,31 +45,39 @@ final class RequestShareValve extends ValveBase {
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
-        // Tomcat has already rejected a request that it could not parse.
-        int first = response.isError() ? shares.size() : firstShare(request);
-        int next = first;
+        List<Share> held = new ArrayList<>(ofPoll.size());
         try {
-            for (; next < shares.size(); next++) {
-                if (acquire(shares.get(next).permits(), request)) {
+            Share full = acquireAll(request, sharesOf(request, response), held);
+            if (full == null) {
+                getNext().invoke(request, response);
+            } else {
+                reject(request, response, full);
+            }
+        } finally {
+            held.forEach(share -> share.permits().release());
+        }
+    }
+
+    /** Adds the shares that it acquires to {@code held}. Returns one that is full, or null. */
+    private @Nullable Share acquireAll(Request request, List<Share> needed, List<Share> held) {
+        for (Share share : needed) {
+            try {
+                if (acquire(share.permits(), request)) {
+                    held.add(share);
                     continue;
                 }
-                if (first == UPLOADS && next == UPLOADS && !isUploading(request, true)) {
-                    // Its body was only sent separately from its headers.
-                    first = OTHERS;
-                } else {
-                    reject(request, response, shares.get(next));
-                    return;
-                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return share;
             }
-            getNext().invoke(request, response);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            reject(request, response, shares.get(next));
-        } finally {
-            for (int i = first; i < next; i++) {
-                shares.get(i).permits().release();
+            // The body of a short request may only have been sent separately from its headers.
+            boolean isShortAfterAll =
+                    needed.equals(ofUpload) && share.equals(uploads) && !isUploading(request, true);
+            if (!isShortAfterAll) {
+                return share;
             }
         }
+        return null;
     }
 
     private static boolean acquire(Semaphore permits, Request request) throws InterruptedException {
@@ -103,20 +101,32 @@ final class RequestShareValve extends ValveBase {
                 || accepted.contains("jsonl");
     }
 
-    private int firstShare(Request request) {
-        String path = request.getRequestURI();
+    private List<Share> sharesOf(Request request, Response response) {
+        // Tomcat has already rejected a request that it could not parse.
+        if (response.isError()) {
+            return List.of();
+        }
         boolean isUploading = isUploading(request, false);
-        if (!isUploading && (path.startsWith("/actuator/") || MONITORING.contains(path))) {
-            return shares.size();
+        if (!isUploading && MonitoringPaths.contains(request.getRequestURI())) {
+            return List.of();
         }
-        String query = request.getQueryString();
-        if ((query != null && (query.contains("wait=") || query.contains("timeout=")))
-                || String.valueOf(request.getHeader("Prefer")).contains("wait")
-                || isHttp2Stream(request)
-                || (path.startsWith("/consumers/") && "GET".equals(request.getMethod()))) {
-            return POLLS;
+        if (mayWaitForRecords(request)) {
+            return ofPoll;
         }
-        return isUploading ? UPLOADS : OTHERS;
+        return isUploading ? ofUpload : ofShortRequest;
+    }
+
+    /** An estimate, because the route is not known yet. A wrong match only gets a smaller share. */
+    private static boolean mayWaitForRecords(Request request) {
+        String query = String.valueOf(request.getQueryString());
+        boolean hasWaitTime =
+                query.contains("wait=")
+                        || query.contains("timeout=")
+                        || String.valueOf(request.getHeader("Prefer")).contains("wait");
+        boolean isConsumerPoll =
+                request.getRequestURI().startsWith("/consumers/")
+                        && "GET".equals(request.getMethod());
+        return hasWaitTime || isConsumerPoll || isHttp2Stream(request);
     }
 
     /**

@@ -229,7 +229,7 @@ public final class QueueWorker {
             LargeBatchMemory memory,
             LongFunction<CallResult<Received>> receive,
             Consumer<List<String>> giveBack) {
-        return memory.fetch(
+        return memory.fetchOrUndo(
                 receive,
                 Received::sizeBytes,
                 dropped -> giveBack.accept(dropped.jobs().stream().map(Job::receipt).toList()));

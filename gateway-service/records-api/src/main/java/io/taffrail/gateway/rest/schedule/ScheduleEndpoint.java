@@ -124,8 +124,7 @@ public final class ScheduleEndpoint {
                                 listing.release();
                             }
                         },
-                        page -> page.records().stream().mapToLong(Loaded::sizeBytes).sum(),
-                        _ -> {}));
+                        page -> page.records().stream().mapToLong(Loaded::sizeBytes).sum()));
     }
 
     private static Entry position(@Nullable String token) {
@@ -159,8 +158,7 @@ public final class ScheduleEndpoint {
                                 room ->
                                         atOwner(() ->
                                                 schedules.find(topic, id.getBytes(UTF_8), room)),
-                                found -> found.map(Loaded::sizeBytes).orElse(0L),
-                                _ -> {}))
+                                found -> found.map(Loaded::sizeBytes).orElse(0L)))
                 .orElseThrow(() -> notPending(topic, id));
     }
 

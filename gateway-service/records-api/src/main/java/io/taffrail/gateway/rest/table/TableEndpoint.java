@@ -124,7 +124,7 @@ public final class TableEndpoint {
         Encoding encoding = SubscribeQuery.encoding(call, Framing.LINE);
         try (ReservedMemory heap = memory.reading().takeInProgress(FETCH_BYTES);
                 var large = new LargeBatchMemory().releasing(heap::close)) {
-            KeyLookup found = orProblem(large.fetch(find, TableEndpoint::fetchedBytes, _ -> {}));
+            KeyLookup found = orProblem(large.fetch(find, TableEndpoint::fetchedBytes));
             TableRecord latest = found.latest();
             if (latest == null) {
                 throw new ProblemException(key.notFound(topic));

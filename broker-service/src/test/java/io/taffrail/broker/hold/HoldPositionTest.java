@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commits that refer to other records than the log has. */
-class GroupPositionTest {
+class HoldPositionTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
@@ -20,7 +20,7 @@ class GroupPositionTest {
     })
     void aCommitReleasesOnlyRecordsThatItsGroupCanHaveRead(
             String what, long offset, int epoch, int uncleanEpoch, long held, Cause cause) {
-        var position = new GroupPosition();
+        var position = new HoldPosition();
 
         position.onCommit(
                 new HoldSources.Commit(offset, epoch),

@@ -5,8 +5,11 @@ import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.protocol.wire.HeldRecordsResponse.Cause;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what one check learns about a group in one partition. Thread-safe. */
-final class GroupPosition {
+/**
+ * The offset from which a group holds the records of one partition against deletion, as one check
+ * finds it. Thread-safe.
+ */
+final class HoldPosition {
 
     private static final long NONE = Long.MAX_VALUE;
 
