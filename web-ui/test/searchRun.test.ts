@@ -1,5 +1,5 @@
-import { describe, expect, it } from "vitest";
-import { EventParser } from "../src/api/eventStream";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { readEvents, type StreamEvent } from "../src/api/eventStream";
 import { expressionsOf } from "../src/pages/topic/recordFilter";
 import {
   evolve,
@@ -76,14 +76,22 @@ describe("a search", () => {
 });
 
 describe("server-sent events", () => {
-  it("are read however they are cut, without comments and waits", () => {
+  it("are read however they are cut, without comments and waits", async () => {
     const text = 'retry: 2000\n\nid: t:0=1\nevent: record\ndata: {"a":1}\n\n:hb\n\nevent: done\ndata: {}\n\n';
-    const parser = new EventParser();
-    expect([...text].flatMap((char) => parser.take(char))).toEqual([
+    const body = new ReadableStream<Uint8Array>({
+      start(stream) {
+        for (const byte of new TextEncoder().encode(text)) stream.enqueue(Uint8Array.of(byte));
+        stream.close();
+      },
+    });
+    vi.stubGlobal("fetch", async () => ({ ok: true, body }));
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const events: StreamEvent[] = [];
+    await readEvents("/search", (some) => events.push(...some), new AbortController().signal);
+    expect(events).toEqual([
       { event: "record", data: '{"a":1}' },
       { event: "done", data: "{}" },
     ]);
-    expect(new EventParser().take(text)).toHaveLength(2);
   });
 });
 
