@@ -11,6 +11,11 @@
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>broker-service</artifactId></dependency>
+    <dependency>
+      <groupId>io.taffrail</groupId><artifactId>gateway-core</artifactId>
+      <!-- Only for its JSON scanner. -->
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><scope>provided</scope></dependency>
     <dependency>
