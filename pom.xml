@@ -51,6 +51,7 @@
     <ratis.version>3.3.0</ratis.version>
     <pcollections.version>5.0.0</pcollections.version>
     <re2j.version>1.8</re2j.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <httpclient5.version>5.7</httpclient5.version>
     <httpcore5.version>5.5.1</httpcore5.version>
@@ -192,6 +193,7 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${pcollections.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>${avro.version}</version></dependency>
       <dependency><groupId>io.apicurio</groupId><artifactId>apicurio-registry-schema-util-json</artifactId><version>${apicurio-json.version}</version></dependency>

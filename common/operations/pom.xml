@@ -9,4 +9,8 @@
   </parent>
   <artifactId>operations</artifactId>
   <description>What the command line shares with the services: the reader of text files, positions, times, the masking of connector secrets and the plans of destructive operations.</description>
+
+  <dependencies>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
+  </dependencies>
 </project>

@@ -156,6 +156,11 @@ const STEPS = {
       .getByText(/line 2/i)
       .waitFor();
     await choose(Buffer.from("city;amount;day\r\nZürich;1.250,50;25.12.2026\r\nOslo;9,99;\r\n", "latin1"));
+    await dialog()
+      .getByRole("alert")
+      .getByText(/not valid UTF-8.*select its encoding above/)
+      .waitFor();
+    await dialog().getByLabel("Encoding").selectOption("windows-1252");
     await dialog().getByLabel("Key column").fill("city");
     await dialog().getByRole("row", { name: "day date or null" }).waitFor();
     await dialog()

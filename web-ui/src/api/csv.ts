@@ -4,7 +4,7 @@ import type { Change } from "./change";
 import { sendForText } from "./http";
 import type { Language } from "./schemas";
 
-/** The query parameters of an import, and the file's `encoding`. An empty option is detected. */
+/** The query parameters of an import, and the file's `encoding`. An empty option has its default. */
 export type CsvOptions = Record<
   | "key_column"
   | "infer_types"

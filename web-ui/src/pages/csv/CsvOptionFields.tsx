@@ -42,7 +42,6 @@ export function CsvOptionFields({
         pipe: "Pipe",
       })}
       {text("header_line", "Header line", "detect")}
-      {text("encoding", "Encoding", "detect", "charset, such as windows-1252")}
       {choice("decimal", "Decimal mark", { "": "Detect", point: "Point: 1,234.5", comma: "Comma: 1.234,5" })}
       {choice("date_order", "Date order", {
         "": "Not set",

@@ -8,10 +8,11 @@ import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
 import { FileField } from "../../design/FileField";
 import { Notice } from "../../design/Panel";
-import { Pending } from "../../design/Pending";
+import { failureOf, Pending } from "../../design/Pending";
 import { plural } from "../../format/numbers";
 import styles from "./Csv.module.css";
 import { CsvOptionFields } from "./CsvOptionFields";
+import { EncodingField, namingTheField } from "./EncodingField";
 import { Preview } from "./Preview";
 import { retentionWarnings } from "./retentionWarnings";
 
@@ -48,6 +49,7 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
     retry: false,
   });
   const preview = previewed.data;
+  const failure = failureOf(previewed);
   const set = (changed: Partial<CsvOptions>) => setOptions({ ...options, ...changed });
   return (
     <Confirm
@@ -62,7 +64,7 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
       }}
     >
       <FileField
-        hint="Each row becomes one record. The encoding, the separator and the header are detected."
+        hint="Each row becomes one record. The separator and the header are detected."
         accept=".csv,.tsv,.txt,text/csv"
         onChange={(chosen) => {
           setFile(chosen);
@@ -85,6 +87,7 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
             ))}
           </datalist>
         </Field>
+        <EncodingField value={options.encoding} onChange={(encoding) => set({ encoding })} />
         {preview?.has_schema !== true && (
           <label className={styles.check}>
             <input
@@ -105,7 +108,9 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
           <Notice key={warning}>{warning}</Notice>
         ))}
       </div>
-      {file !== null && preview === undefined && <Pending of={previewed} rows={4} />}
+      {file !== null && preview === undefined && (
+        <Pending of={{ problem: failure && namingTheField(failure) }} rows={4} />
+      )}
       {preview !== undefined && (
         <Preview
           topic={topic.name}

@@ -15,9 +15,10 @@ import {
   type Subject,
 } from "../../api/schemas";
 import { useSettled } from "../../app/useSettled";
+import { textOf } from "../../decode/bytes";
 import { Confirm } from "../../design/Confirm";
 import { Button, Field, Select } from "../../design/Controls";
-import { Panel } from "../../design/Panel";
+import { Notice, Panel } from "../../design/Panel";
 import { Failure } from "../../design/Pending";
 import { plural } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
@@ -87,9 +88,14 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
     text.trim() !== "" &&
     check.data?.length === 0;
 
+  const [rejectedFile, setRejectedFile] = useState<string | null>(null);
   const open = async (file: File | undefined) => {
     if (file === undefined) return;
-    const found = draftIn(file.name, await file.text());
+    const source = textOf(new Uint8Array(await file.arrayBuffer()));
+    const isText = source !== null && !source.includes("\0");
+    setRejectedFile(isText ? null : file.name);
+    if (!isText) return;
+    const found = draftIn(file.name, source.replace(/^\ufeff/, ""));
     setText(found.schema);
     setLanguage(found.schemaType);
     if (found.references.length > 0) setLines(writeReferences(found.references));
@@ -145,6 +151,7 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
               />
             </Field>
           </div>
+          {rejectedFile !== null && <Notice>{rejectedFile} is not valid UTF-8. Save it as UTF-8.</Notice>}
           <Field label="Schema">
             <textarea
               aria-label="Schema"

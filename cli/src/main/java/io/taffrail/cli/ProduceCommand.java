@@ -9,7 +9,6 @@ import io.taffrail.cli.schema.CsvInput;
 import io.taffrail.cli.schema.TopicRecords;
 import io.taffrail.schema.csv.CsvRecords;
 import io.taffrail.text.TextException;
-import io.taffrail.text.TextReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -126,7 +125,7 @@ final class ProduceCommand implements Callable<Integer> {
             names = "--encoding",
             paramLabel = "CHARSET",
             description =
-                    "The encoding of lines or CSV without a byte-order mark (default: UTF-8).")
+                    "The encoding of lines, record objects or CSV without a byte-order mark (default: UTF-8).")
     private @Nullable Charset encoding;
 
     @ArgGroup(exclusive = false, heading = "CSV:%n")
@@ -293,20 +292,22 @@ final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private static byte[] contents(String file) throws IOException {
+    /** A value keeps its bytes, but record objects are text. */
+    private byte[] contents(String file) throws IOException {
         String remedy = "To send the text @%1$s, use @@%1$s.".formatted(file);
         try (InputStream in = InputFile.open(file, remedy)) {
-            return in.readAllBytes();
+            return isRecords
+                    ? bytes(InputFile.decoder(file).reader(in, encoding).readAllAsString())
+                    : in.readAllBytes();
         }
     }
 
     private void readLines(Sink sink) throws IOException {
-        Charset charset = encoding == null ? StandardCharsets.UTF_8 : encoding;
         new LineInput(
                         this::canBeRecord,
                         (line, place) -> read(bytes(line), place, sink),
                         System.err::println)
-                .read(TextReader.strict(System.in, "standard input", charset));
+                .read(InputFile.decoder(InputFile.STANDARD_INPUT).reader(System.in, encoding));
     }
 
     private boolean canBeRecord(String blankLine) {

@@ -3,8 +3,8 @@ package io.taffrail.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.cli.command.InputFile;
 import io.taffrail.text.TextException;
-import io.taffrail.text.TextReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,21 +35,13 @@ class TextLinesTest {
         assertThat(lines(marked)).containsExactly("é€ 😀", "", "   ", "a\rb", "{\"a\":1}");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-    void utf16WithoutAByteOrderMarkIsDetectedFromTheFirstCharacter(String charset)
-            throws IOException {
-        assertThat(lines("{\"a\":\"é\"}\r\n".getBytes(Charset.forName(charset))))
-                .containsExactly("{\"a\":\"é\"}");
-    }
-
     @Test
     void anUndecodableLineIsReportedWithTheRemedy() {
         byte[] latin1 = "plain\ncafé\n".getBytes(StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> lines(latin1))
                 .isInstanceOf(TextException.class)
-                .hasMessageStartingWith("Line 2 of f is not valid UTF-8. ")
-                .hasMessageContaining("iconv");
+                .hasMessageStartingWith("The text of f is not valid UTF-8. ")
+                .hasMessageContaining("--encoding windows-1252");
     }
 
     @Test
@@ -86,8 +78,8 @@ class TextLinesTest {
         assertThat(linesOf(typed).next()).isEqualTo("a");
     }
 
-    private static TextLines linesOf(InputStream in) {
-        return new TextLines(TextReader.strict(in, "f", StandardCharsets.UTF_8));
+    private static TextLines linesOf(InputStream in) throws IOException {
+        return new TextLines(InputFile.decoder("f").reader(in, null));
     }
 
     /** Reads one byte at a time, so that byte-order marks and characters are split. */

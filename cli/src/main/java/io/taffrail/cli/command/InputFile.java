@@ -1,5 +1,6 @@
 package io.taffrail.cli.command;
 
+import io.taffrail.text.TextDecoder;
 import io.taffrail.text.TextFile;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -19,12 +20,17 @@ public final class InputFile {
 
     /** All of standard input, as text. */
     public static String standardInput() {
-        return TextFile.read(System.in, name(STANDARD_INPUT), TextFile::warn);
+        return TextFile.read(System.in, name(STANDARD_INPUT));
     }
 
     /** The file's bytes, without decoding. */
     public static InputStream open(String file, String remedy) {
         return file.equals(STANDARD_INPUT) ? System.in : TextFile.open(Path.of(file), remedy);
+    }
+
+    /** The decoder for a command that has {@code --encoding}. */
+    public static TextDecoder decoder(String file) {
+        return new TextDecoder(name(file), "--encoding %s");
     }
 
     /** The file's name in a message. */

@@ -1,8 +1,6 @@
 package io.taffrail.cli.gateway;
 
-import io.taffrail.cli.command.CommandFailure;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.taffrail.text.TextFile;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,15 +20,7 @@ final class OwnSecret {
     Map<String, @Nullable Object> body() {
         Map<String, @Nullable Object> body = new HashMap<>();
         if (file != null) {
-            try {
-                // Editors on Windows add a byte-order mark.
-                body.put("secret", Files.readString(file).replace("\uFEFF", "").strip());
-            } catch (IOException e) {
-                throw new CommandFailure(
-                        "Cannot read --secret-file "
-                                + file
-                                + ". Check its path and permissions, and save it as UTF-8.");
-            }
+            body.put("secret", TextFile.read(file, "Check the path after --secret-file.").strip());
         }
         return body;
     }

@@ -58,7 +58,7 @@ final class InferCommand implements Callable<Integer> {
     @Option(
             names = "--encoding",
             paramLabel = "CHARSET",
-            description = "The encoding of the CSV file (default: detected).")
+            description = "The encoding of a CSV file without a byte-order mark (default: UTF-8).")
     private @Nullable Charset encoding;
 
     @ArgGroup(exclusive = false, heading = "CSV:%n")

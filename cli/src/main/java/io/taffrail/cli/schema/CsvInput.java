@@ -8,7 +8,6 @@ import io.taffrail.schema.csv.CsvRecords;
 import io.taffrail.schema.csv.CsvTypes;
 import io.taffrail.schema.lookup.RegistrySchemas.Numbered;
 import io.taffrail.text.TextFile;
-import io.taffrail.text.TextReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -92,7 +91,7 @@ public final class CsvInput {
      * near the end would leave a partial import, which the corrected command would duplicate.
      *
      * @param arguments one file as {@code @FILE}, or none for standard input
-     * @param encoding null to detect it
+     * @param encoding null for UTF-8; a byte-order mark takes precedence
      */
     public void read(
             List<String> arguments,
@@ -126,8 +125,7 @@ public final class CsvInput {
                     };
             CsvTypes types = null;
             if (infersTypes && target.values() == null) {
-                Reader text =
-                        text(Channels.newInputStream(copy.position(0)), file, encoding, warnings);
+                Reader text = text(Channels.newInputStream(copy.position(0)), file, encoding);
                 types = CsvTypes.infer(new CsvRecords(text, options, target, warnings));
                 System.err.println(
                         "column types: "
@@ -136,8 +134,7 @@ public final class CsvInput {
                                         .collect(Collectors.joining(", ")));
             }
             for (Consumer<CsvRecords.Converted> action : List.of(check, send)) {
-                Reader text =
-                        text(Channels.newInputStream(copy.position(0)), file, encoding, warnings);
+                Reader text = text(Channels.newInputStream(copy.position(0)), file, encoding);
                 var rows = new CsvRecords(text, options, target, types, warnings);
                 for (CsvRecords.Converted row = rows.next(); row != null; row = rows.next()) {
                     action.accept(row);
@@ -154,7 +151,7 @@ public final class CsvInput {
         try (InputStream in = open(file)) {
             return CsvTypes.infer(
                     new CsvRecords(
-                            text(in, file, encoding, TextFile::warn),
+                            text(in, file, encoding),
                             options(),
                             new CsvRecords.Target(null, null, ROW_CHARS_MAX),
                             TextFile::warn));
@@ -183,11 +180,9 @@ public final class CsvInput {
         return arguments.getFirst().substring(1);
     }
 
-    private static Reader text(
-            InputStream bytes, String file, @Nullable Charset encoding, Consumer<String> warnings) {
-        return encoding == null
-                ? TextReader.detecting(bytes, InputFile.name(file), warnings)
-                : TextReader.strict(bytes, InputFile.name(file), encoding);
+    private static Reader text(InputStream bytes, String file, @Nullable Charset encoding)
+            throws IOException {
+        return InputFile.decoder(file).reader(bytes, encoding);
     }
 
     private @Nullable String option(String name) {

@@ -18,9 +18,7 @@ class ConnectorFileTest {
         return ConnectorFile.parse(
                 "orders.json",
                 TextFile.read(
-                        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                        "f",
-                        _ -> {}));
+                        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "f"));
     }
 
     @ParameterizedTest

@@ -15,13 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SchemaTextTest {
 
     @ParameterizedTest
-    @CsvSource({
-        "UTF-8, true",
-        "UTF-8, false",
-        "UTF-16LE, true",
-        "UTF-16BE, true",
-        "ISO-8859-1, false"
-    })
+    @CsvSource({"UTF-8, true", "UTF-8, false", "UTF-16LE, true", "UTF-16BE, true"})
     void aFileIsReadAsEditorsSaveIt(String charset, boolean hasMark, @TempDir Path directory)
             throws Exception {
         String saved =

@@ -8,16 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Pattern;
 
 /**
  * Parses Java's properties format and keeps the line of each entry. {@link Properties} reports no
  * lines, so it is given one entry at a time. Values are trimmed, as Kafka trims them.
  */
 public final class PropertiesText {
-    /** The name, the separator and the spaces around them, which a web page makes non-breaking. */
-    private static final Pattern START = Pattern.compile("\\h*+[^=:\\h]*+\\h*+[=:]?\\h*+");
-
     /**
      * @param line where the entry starts, from 1
      * @param text the entry as written
@@ -44,7 +40,7 @@ public final class PropertiesText {
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             int number = i + 1;
-            var entry = new StringBuilder(withPlainSpaces(lines.get(i)));
+            var entry = new StringBuilder(lines.get(i));
             if (isComment(entry.toString().strip())) {
                 continue;
             }
@@ -57,7 +53,7 @@ public final class PropertiesText {
                             entries.add(
                                     new Entry(
                                             name.toString(),
-                                            value.toString().replaceFirst("\\h+\\z", "").strip(),
+                                            value.toString().strip(),
                                             number,
                                             written)));
         }
@@ -68,13 +64,6 @@ public final class PropertiesText {
                                 "The quotes around the value of %s on line %d of %s are part of the value. Remove them if they are not meant to be."
                                         .formatted(entry.name(), entry.line(), source)));
         return entries;
-    }
-
-    private static String withPlainSpaces(String line) {
-        var start = START.matcher(line);
-        return start.lookingAt()
-                ? start.group().replaceAll("\\h", " ") + line.substring(start.end())
-                : line;
     }
 
     private static boolean isComment(String line) {

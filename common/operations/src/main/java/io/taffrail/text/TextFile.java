@@ -6,29 +6,23 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 
 /**
- * Reads a whole text through {@link TextReader}, with {@code \n} for every line ending. Every
+ * Reads a whole text through {@link TextDecoder}, with {@code \n} for every line ending. Every
  * failure is a {@link TextException} that names the file.
  */
 public final class TextFile {
     /** Stops a log or a device that was named by mistake before it exhausts the heap. */
     private static final int CHARS_MAX = 16 << 20;
 
-    /** DOS tools end a file with Ctrl-Z. */
-    private static final String END_OF_FILE = "\u001a";
-
     private TextFile() {}
 
     /**
-     * Prints warnings to standard error, because settings are read before logging starts.
-     *
      * @param remedy the sentence that follows the message if the file does not exist
      */
     public static String read(Path file, String remedy) {
         try (InputStream in = open(file, remedy)) {
-            return read(in, file.toString(), TextFile::warn);
+            return read(in, file.toString());
         } catch (IOException e) {
             throw unreadable(file.toString(), e);
         }
@@ -37,11 +31,11 @@ public final class TextFile {
     /**
      * @param source the text's name, for messages
      */
-    public static String read(InputStream in, String source, Consumer<String> warnings) {
+    public static String read(InputStream in, String source) {
         var text = new StringBuilder();
-        var reader = TextReader.detecting(in, source, warnings);
         char[] part = new char[8192];
         try {
+            var reader = new TextDecoder(source, null).reader(in, null);
             for (int count = reader.read(part); count >= 0; count = reader.read(part)) {
                 if (text.append(part, 0, count).length() > CHARS_MAX) {
                     throw new TextException(
@@ -52,8 +46,7 @@ public final class TextFile {
         } catch (IOException e) {
             throw unreadable(source, e);
         }
-        String whole = text.toString().replace("\r\n", "\n").replace('\r', '\n');
-        return whole.endsWith(END_OF_FILE) ? whole.substring(0, whole.length() - 1) : whole;
+        return text.toString().replace("\r\n", "\n").replace('\r', '\n');
     }
 
     /**
@@ -78,7 +71,7 @@ public final class TextFile {
         }
     }
 
-    /** Prints a warning to standard error. */
+    /** Prints a warning to standard error, because settings are read before logging starts. */
     public static void warn(String warning) {
         System.err.println("taffrail: " + warning);
     }

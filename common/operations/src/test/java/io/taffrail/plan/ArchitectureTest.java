@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
 
     @Test
-    void plansDependOnlyOnTheJdk() {
+    void plansDependOnlyOnTheJdkAndCommonsIo() {
         classes()
                 .should()
                 .onlyDependOnClassesThat()
@@ -21,6 +21,7 @@ class ArchitectureTest {
                         "io.taffrail.certificate",
                         "java..",
                         "javax.net.ssl",
+                        "org.apache.commons.io..",
                         "org.jspecify..")
                 .because("the command line uses them, and shares no other code with the services")
                 .check(

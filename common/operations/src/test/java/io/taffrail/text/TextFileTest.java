@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -19,19 +18,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TextFileTest {
-    private final List<String> warnings = new ArrayList<>();
 
     @ParameterizedTest
     @CsvSource({
         "UTF-8, false",
         "UTF-8, true",
-        "UTF-16LE, false",
         "UTF-16LE, true",
-        "UTF-16BE, false",
         "UTF-16BE, true",
         "UTF-32LE, true",
-        "UTF-32BE, true",
-        "windows-1252, false"
+        "UTF-32BE, true"
     })
     void everyEncodingAndLineEndingGivesTheSameText(String charset, boolean hasMark) {
         String text = "a=Köln €\n\nb=" + "é".repeat(20_000) + "\nc=ß";
@@ -39,35 +34,22 @@ class TextFileTest {
             String saved = (hasMark ? "\uFEFF" : "") + text.replace("\n", ending);
             assertThat(read(saved.getBytes(Charset.forName(charset)))).isEqualTo(text);
         }
-        assertThat(warnings).hasSize(charset.startsWith("UTF") ? 0 : 3);
     }
 
     @Test
-    void onlyTheLinesThatAreNotUtf8AreReadAsLatin1() {
-        String utf8 = new String("Köln".getBytes(UTF_8), ISO_8859_1);
-
-        assertThat(read((utf8 + "\r\nGröße\r\n" + utf8).getBytes(ISO_8859_1)))
-                .isEqualTo("Köln\nGröße\nKöln");
-        assertThat(warnings)
-                .singleElement()
-                .asString()
-                .startsWith("Line 2 of f is not valid UTF-8");
-    }
-
-    @Test
-    void byteOrderMarksOfConcatenatedFilesAndCtrlZAreRemoved() {
-        assertThat(read("\uFEFF\uFEFFa\n\uFEFFb\uFEFF\n\u001a".getBytes(UTF_8)))
+    void theByteOrderMarksOfConcatenatedFilesAreRemoved() {
+        assertThat(read("\uFEFF\uFEFFa\n\uFEFFb\uFEFF\n".getBytes(UTF_8)))
                 .isEqualTo("a\nb\uFEFF\n");
     }
 
     @Test
-    void binaryDataAndTruncatedTextAreRejected() {
+    void otherEncodingsBinaryDataAndTruncatedTextAreRejected() {
+        assertThatThrownBy(() -> read("a\nKöln".getBytes(ISO_8859_1)))
+                .hasMessage("The text of f is not valid UTF-8. Save it as UTF-8.");
         assertThatThrownBy(() -> read(new byte[] {'P', 'K', 3, 4, 20, 0}))
-                .hasMessageStartingWith("Line 1 of f contains binary data.");
-        assertThatThrownBy(() -> read(new byte[] {'a', '\n', (byte) 0x81}))
-                .hasMessageStartingWith("Line 2 of f is not valid UTF-8.");
+                .hasMessageContaining("binary data");
         assertThatThrownBy(() -> read(Arrays.copyOf("a\nb".getBytes(UTF_16), 7)))
-                .hasMessageStartingWith("Line 2 of f is not valid UTF-16BE.");
+                .hasMessageStartingWith("The text of f is not valid UTF-16BE.");
     }
 
     @Test
@@ -82,7 +64,7 @@ class TextFileTest {
 
     @Test
     void spacesAroundNamesAndValuesAreIgnored() {
-        String text = "\u00a0a\u00a0=\u00a0SSL \u00a0\n\u00a0# c\nb: x\u00a0y,\\\n  z\n\\\n";
+        String text = " a = SSL \t\n # c\nb: x\u00a0y,\\\n  z\n\\\n";
 
         assertThat(PropertiesText.values("f", text))
                 .containsAllEntriesOf(Map.of("a", "SSL", "b", "x\u00a0y,z"));
@@ -97,6 +79,6 @@ class TextFileTest {
                         return super.read(to, from, Math.min(length, 1 + pos % 1000));
                     }
                 };
-        return TextFile.read(in, "f", warnings::add);
+        return TextFile.read(in, "f");
     }
 }

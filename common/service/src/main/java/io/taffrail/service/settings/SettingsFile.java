@@ -7,9 +7,6 @@ import java.util.List;
 
 /** A node's properties file, with the line of each setting. */
 final class SettingsFile {
-    /** Text that is copied from a web page may have these in place of spaces. */
-    private static final char NO_BREAK_SPACE = '\u00a0';
-
     private SettingsFile() {}
 
     /**
@@ -20,7 +17,7 @@ final class SettingsFile {
     }
 
     static List<GivenSetting> parse(String source, String text) {
-        return PropertiesText.entries(source, text.replace(NO_BREAK_SPACE, ' ')).stream()
+        return PropertiesText.entries(source, text).stream()
                 .map(entry -> setting(source, entry))
                 .toList();
     }

@@ -30,7 +30,7 @@ class SettingsFileTest {
                 log.retention.hours:24
                 process.roles=broker,\\
                     controller
-                broker.rack\u00a0=\u00a0eu\\u002d1
+                broker.rack = eu\\u002d1
                 super.users=
                 """;
         assertThat(parse(text.getBytes(StandardCharsets.UTF_8)))
@@ -44,9 +44,9 @@ class SettingsFileTest {
     }
 
     @Test
-    void latin1AndUtf16AreRead() {
-        assertThat(parse("# Größe\nc=Köln".getBytes(StandardCharsets.ISO_8859_1)))
-                .containsExactly(new GivenSetting("c", "Köln", "f", 2));
+    void utf16IsReadAndLatin1IsRejected() {
+        assertThatThrownBy(() -> parse("c=Köln".getBytes(StandardCharsets.ISO_8859_1)))
+                .hasMessage("The text of f is not valid UTF-8. Save it as UTF-8.");
         assertThat(parse("c=Köln\r".getBytes(StandardCharsets.UTF_16)))
                 .containsExactly(new GivenSetting("c", "Köln", "f", 1));
     }
@@ -74,7 +74,6 @@ class SettingsFileTest {
     }
 
     private static List<GivenSetting> parse(byte[] bytes) {
-        return SettingsFile.parse(
-                "f", TextFile.read(new ByteArrayInputStream(bytes), "f", _ -> {}));
+        return SettingsFile.parse("f", TextFile.read(new ByteArrayInputStream(bytes), "f"));
     }
 }

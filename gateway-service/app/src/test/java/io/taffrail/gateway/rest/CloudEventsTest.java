@@ -46,7 +46,7 @@ class CloudEventsTest {
                         "application/cloudevents+json; charset=utf-16");
         assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
         assertThat(http.records("wide"))
-                .contains(event, "application/cloudevents+json; charset=UTF-8");
+                .contains(event, "application/cloudevents+json;charset=UTF-8");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.zip.GZIPOutputStream;
@@ -34,6 +35,7 @@ class PackedBodiesTest {
     static void start() {
         gateway = MemoryGateway.start(Map.of("taffrail.gateway.body-bytes-max", "64KB"));
         gateway.cluster().addTopic("packed", 1);
+        gateway.cluster().addTopic("garbled", 1);
         http = new HttpProbe(gateway);
     }
 
@@ -108,8 +110,8 @@ class PackedBodiesTest {
         "\ufeff,UTF-16LE,",
         "\ufeff,UTF-16BE,",
         "\ufeff,UTF-32LE,",
-        "'',UTF-16LE,",
-        "'',UTF-16BE,;charset=utf-16",
+        "'',UTF-16LE,;charset=utf-16le",
+        "'',UTF-16BE,;charset=utf-16be",
         "'',ISO-8859-1,; charset=iso-8859-1",
         "'',windows-1252,;Charset=\"windows-1252\""
     })
@@ -169,6 +171,31 @@ class PackedBodiesTest {
         assertThat(stream("identity", body, 207))
                 .contains(message)
                 .endsWith("{\"summary\":{\"ok\":1,\"failed\":1}}\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    /topics/garbled/records | application/x-ndjson | Köln
+                    /topics/garbled/records | application/x-ndjson | {"a":"Köln"}
+                    /topics/garbled/records?results=stream | application/x-ndjson | Köln
+                    /topics/garbled/records?mode=record | application/json | {"value":"Köln"}
+                    /topics/garbled/records?mode=array | application/json | ["Köln"]
+                    /topics/garbled/records?mode=csv&header_line=1 | text/csv | Köln
+                    /topics/garbled/records | application/cloudevents+json | {"specversion":"1.0","id":"ö","source":"/s","type":"t"}
+                    /topics/garbled/records | application/cloudevents-batch+json | [{"specversion":"1.0","id":"ö","source":"/s","type":"t"}]
+                    /topics/garbled | application/vnd.kafka.json.v2+json | {"records":[{"value":"Köln"}]}
+                    /subjects/garbled/versions | application/json | {"schema":"{\\"type\\":\\"int\\",\\"doc\\":\\"ö\\"}"}
+                    """)
+    void textInAnUndeclaredEncodingIsNeverStored(String path, String type, String text)
+            throws Exception {
+        for (String charset : List.of("windows-1252", "utf-16le")) {
+            var response = http.post(path, text.getBytes(charset), "Content-Type", type);
+            assertThat(response.body()).contains("UTF-8", "charset=" + charset);
+        }
+        assertThat(http.records("garbled")).contains("\"records\":[]");
     }
 
     @Test

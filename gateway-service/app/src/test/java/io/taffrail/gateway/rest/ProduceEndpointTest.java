@@ -83,11 +83,10 @@ class ProduceEndpointTest {
                         "/topics/sheet/records?mode=csv&key_column=id",
                         csv,
                         "Content-Type",
-                        "text/csv");
+                        "text/csv; charset=windows-1252");
 
         assertThat(whole.statusCode()).isEqualTo(201);
-        assertThat(rows.body())
-                .contains("\"ok\":1", "Windows-1252", "Line 3 is read as the header");
+        assertThat(rows.body()).contains("\"ok\":1", "Line 3 is read as the header");
         assertThat(http.records("sheet"))
                 .contains("\"key\":\"007\",\"value\":{\"id\":\"007\",\"city\":\"Köln\"}");
     }

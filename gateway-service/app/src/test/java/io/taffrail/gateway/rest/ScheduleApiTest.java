@@ -9,9 +9,11 @@ import io.taffrail.gateway.clusterclient.ClusterAdmin;
 import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.TopicImage;
+import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -82,6 +84,18 @@ class ScheduleApiTest {
 
     private static List<String> texts(JsonNode records, String field) {
         return records.valueStream().map(each -> each.path(field).asString()).toList();
+    }
+
+    @Test
+    void aDelayHeaderIsDecodedAsUtf8() throws Exception {
+        try (var socket = new Socket("localhost", gateway.port())) {
+            String request =
+                    "POST /topics/micros/records HTTP/1.0\r\nDeliver-After: 1h500µs\r\nContent-Length: 1\r\n\r\n1";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString()
+                    .startsWith("HTTP/1.1 202");
+        }
     }
 
     @Test

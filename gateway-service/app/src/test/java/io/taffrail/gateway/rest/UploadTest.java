@@ -99,6 +99,17 @@ class UploadTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "; charset=windows-1252"})
+    void aShortFirstLineIsStoredBeforeMoreArrives(String charset) throws Exception {
+        try (var upload =
+                new Connection(
+                        gateway, path + "?results=stream", "Accept: */*", NDJSON + charset)) {
+            upload.send("1\n");
+            assertThat(upload.readUntil("\"offset\":0")).startsWith("HTTP/1.1 200");
+        }
+    }
+
     @Test
     void aBodyWithoutItsLastChunkIsAnError() throws Exception {
         try (var upload = new Connection("")) {
@@ -426,11 +437,15 @@ class UploadTest {
         }
 
         Connection(MemoryGateway to, String target, String header) throws IOException {
+            this(to, target, header, NDJSON);
+        }
+
+        Connection(MemoryGateway to, String target, String header, String type) throws IOException {
             socket = new Socket("localhost", to.port());
             socket.setSoTimeout(60_000);
             write(
                     "POST %s HTTP/1.1\r\nHost: localhost\r\n%s\r\nConnection: close\r\nContent-Type: %s\r\nTransfer-Encoding: chunked\r\n\r\n"
-                            .formatted(target, header, NDJSON));
+                            .formatted(target, header, type));
         }
 
         void send(String lines) throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.JsonText;
+import io.taffrail.gateway.json.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class FieldSource {
 
     private static final String HEADER = "header:";
-    private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     private final String text;
     private final JsonPointer.@Nullable Finder finder;
@@ -62,9 +62,8 @@ public final class FieldSource {
         if (bytes == null) {
             return null;
         }
-        boolean hasMark =
-                Arrays.equals(bytes, 0, Math.min(bytes.length, MARK.length), MARK, 0, MARK.length);
-        byte[] text = hasMark ? Arrays.copyOfRange(bytes, MARK.length, bytes.length) : bytes;
+        int start = Utf8.afterByteOrderMark(bytes, 0, bytes.length);
+        byte[] text = start == 0 ? bytes : Arrays.copyOfRange(bytes, start, bytes.length);
         return JsonScanner.isJson(text, 0, text.length) ? text : null;
     }
 

@@ -16,9 +16,6 @@ final class Rows {
     /** The column limit of a spreadsheet. */
     private static final int COLUMNS_MAX = 16_384;
 
-    /** DOS tools end a file with Ctrl-Z. */
-    private static final List<String> END_OF_FILE = List.of("\u001a");
-
     private final Cells cells = new Cells();
     private final Iterator<Row> rows;
     private final int rowCharsMax;
@@ -42,7 +39,7 @@ final class Rows {
         try {
             while (rows.hasNext()) {
                 Row row = rows.next();
-                if (!row.isBlank() && !row.cells().equals(END_OF_FILE)) {
+                if (!row.isBlank()) {
                     return row;
                 }
             }

@@ -39,7 +39,7 @@ class CsvRecordsTest {
     @ValueSource(
             strings = {
                 "id,name\n007,Ann\n8,Bo",
-                "id;name\r\n007;Ann\r\n8;Bo\r\n\u001a",
+                "id;name\r\n007;Ann\r\n8;Bo\r\n",
                 "id\tname\r007\tAnn\r8\tBo\r",
                 "\"id\"|\"name\"\n\"007\"|\"Ann\"\n\"8\"|\"Bo\"\n",
                 "sep=:\nid:name\n007:Ann\n8:Bo\n",

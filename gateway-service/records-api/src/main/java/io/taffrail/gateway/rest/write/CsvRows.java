@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest.write;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.taffrail.gateway.body.TextBody;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -19,19 +20,18 @@ import io.taffrail.schema.csv.CsvRecords;
 import io.taffrail.schema.csv.CsvTypes;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.text.TextException;
-import io.taffrail.text.TextReader;
+import java.io.IOException;
 import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A produce request with {@code mode=csv}. Only the next rows of its body are on the heap. */
 final class CsvRows {
-    private static final String SOURCE = "the body";
     private static final int PORTION_BYTES = 256 * 1024;
 
     /** Covers the rows as JSON, their encoded form, their batch, and its copy. */
@@ -47,7 +47,6 @@ final class CsvRows {
     private final ProduceRequest request;
     private final DataFormat keyFormat;
     private final CsvRecords.Target target;
-    private final boolean hasCharset;
     private final Set<String> warnings = new LinkedHashSet<>();
     private @Nullable CsvTypes types;
 
@@ -76,9 +75,6 @@ final class CsvRows {
                         schema(call, "key_schema_id", schemas, subjects.key()),
                         schema(call, "value_schema_id", schemas, subjects.value()),
                         Math.clamp(recordBytesMax, CsvRecords.SAMPLE_CHARS, 1 << 30));
-        String contentType = call.request().getContentType();
-        this.hasCharset =
-                contentType != null && contentType.toLowerCase(Locale.ROOT).contains("charset");
     }
 
     static boolean isRequested(HttpCall call) {
@@ -134,10 +130,12 @@ final class CsvRows {
         return options.keyColumn() != null || request.key() != null;
     }
 
-    private Reader text(HeldBytes body) {
-        return hasCharset
-                ? TextReader.strict(body.stream(), SOURCE, UTF_8)
-                : TextReader.detecting(body.stream(), SOURCE, warnings::add);
+    private static Reader text(HeldBytes body) {
+        try {
+            return TextBody.DECODER.reader(body.stream(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private CsvTypes types(HeldBytes body) {
