@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One reader's share of the memory for large batches. A broker withholds such a batch and reports
- * its size; the reader reserves that, and fetches again. A broker below level 11 sends it at once,
- * so without room it is dropped. The holder must not wait for a client.
+ * its size; the reader reserves that, and fetches again. A large response that arrives without room
+ * is dropped. The holder must not wait for a client.
  */
 public final class LargeBatchMemory implements AutoCloseable {
 
