@@ -47,11 +47,11 @@ class HoldSimulationTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "replicas apply retention.ms themselves, kernel.config.RetentionHold, maxMs, NOTHING",
-        "a missing position holds nothing, broker.hold.GroupPosition, isKnown, TRUE",
-        "an unanswered request holds nothing, broker.hold.GroupPosition, onFailure, NOTHING",
-        "a dead letter holds nothing, broker.hold.GroupPosition, onDeadLetter, NOTHING",
-        "a redrive during a check is missed, broker.hold.GroupPosition, isOutdated, NOTHING",
-        "a commit releases nothing, broker.hold.GroupPosition, onCommit, NOTHING",
+        "a missing position holds nothing, broker.hold.HoldPosition, isKnown, TRUE",
+        "an unanswered request holds nothing, broker.hold.HoldPosition, onFailure, NOTHING",
+        "a dead letter holds nothing, broker.hold.HoldPosition, onDeadLetter, NOTHING",
+        "a redrive during a check is missed, broker.hold.HoldPosition, isOutdated, NOTHING",
+        "a commit releases nothing, broker.hold.HoldPosition, onCommit, NOTHING",
         "a redriven letter still holds its record, broker.hold.DeadLetterScan, isOutdated, NOTHING",
         "the last segment of finished records stays, broker.storage.log.LogTrim, isReleased, NOTHING",
         "finished records stay in the tier, broker.partition.ExpiredRecords, ofBothTiers, NOTHING",
