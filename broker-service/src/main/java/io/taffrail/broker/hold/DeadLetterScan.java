@@ -1,20 +1,9 @@
 package io.taffrail.broker.hold;
 
-import io.taffrail.broker.partition.PartitionId;
-import io.taffrail.kernel.config.MirrorConfigs;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.records.BatchHeader;
-import io.taffrail.protocol.records.BatchReader;
-import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.DeadLetter;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
 /**
@@ -26,46 +15,37 @@ final class DeadLetterScan {
 
     private record First(long sourceOffset, long letterOffset) {}
 
-    private final HoldSources sources;
-    private final Executor worker;
     private final String group;
-    private final PartitionId letters;
+
     private final Map<Integer, First> firsts = new HashMap<>();
     private Map<Integer, Long> sourceStarts = Map.of();
+    private Predicate<UUID> isOfTopic = _ -> false;
     private long startOffset;
     private long nextOffset;
     private int uncleanEpoch = -1;
 
-    DeadLetterScan(HoldSources sources, Executor worker, String group, PartitionId letters) {
-        this.sources = sources;
-        this.worker = worker;
+    DeadLetterScan(String group) {
         this.group = group;
-        this.letters = letters;
+    }
+
+    String group() {
+        return group;
     }
 
     /**
-     * Completes with the first held offset of each partition that has one.
+     * Prepares the next scan, for which {@link DeadLetterReader} then supplies the letters.
      *
+     * @param fromOffset the first letter that a redrive would read
      * @param logStarts of the topic's partitions; the letter of a deleted record holds nothing
+     * @param lastUncleanEpoch of the dead letters' partition
+     * @param isOfTopic whether a letter with this topic id refers to the held topic
      */
-    CompletableFuture<Map<Integer, Long>> run(
-            MetadataImage image, TopicImage topic, Map<Integer, Long> logStarts) {
-        return sources.unfinished(DeadLetter.redriveGroup(topic.name(), group), letters)
-                .thenComposeAsync(
-                        range -> {
-                            begin(
-                                    range.startOffset(),
-                                    logStarts,
-                                    image.recovery()
-                                            .uncleanEpoch(letters.topicId(), letters.partition()));
-                            return readTo(
-                                    range.endOffset(),
-                                    id -> MirrorConfigs.isOrWas(image, topic, id));
-                        },
-                        worker);
-    }
-
-    private void begin(long fromOffset, Map<Integer, Long> logStarts, int lastUncleanEpoch) {
+    void begin(
+            long fromOffset,
+            Map<Integer, Long> logStarts,
+            int lastUncleanEpoch,
+            Predicate<UUID> isOfTopic) {
+        this.isOfTopic = isOfTopic;
         if (lastUncleanEpoch != uncleanEpoch || isOutdated(fromOffset, logStarts)) {
             firsts.clear();
             nextOffset = fromOffset;
@@ -89,55 +69,26 @@ final class DeadLetterScan {
                                                 < logStarts.getOrDefault(each.getKey(), 0L));
     }
 
-    private CompletableFuture<Map<Integer, Long>> readTo(
-            long endOffset, Predicate<UUID> isOfTopic) {
-        if (nextOffset >= endOffset) {
-            Map<Integer, Long> offsets = new HashMap<>();
-            firsts.forEach((partition, first) -> offsets.put(partition, first.sourceOffset));
-            return CompletableFuture.completedFuture(offsets);
-        }
-        long fromOffset = nextOffset;
-        return sources.read(letters, fromOffset)
-                .thenComposeAsync(
-                        batches -> {
-                            try {
-                                scan(batches, isOfTopic);
-                            } catch (CorruptBatchException e) {
-                                return CompletableFuture.failedFuture(e);
-                            }
-                            return nextOffset > fromOffset
-                                    ? readTo(endOffset, isOfTopic)
-                                    : CompletableFuture.failedFuture(
-                                            new IOException(
-                                                    "%s returned no records at offset %d"
-                                                            .formatted(letters, fromOffset)));
-                        },
-                        worker);
+    long nextOffset() {
+        return nextOffset;
     }
 
-    private void scan(ByteBuffer batches, Predicate<UUID> isOfTopic) throws CorruptBatchException {
-        var header = new BatchHeader();
-        // The batches passed the limits of their topic when they were appended.
-        try (var record = new BatchReader(Integer.MAX_VALUE, Long.MAX_VALUE)) {
-            for (int at = batches.position();
-                    header.wrapIfComplete(batches, at);
-                    at += header.sizeInBytes()) {
-                record.open(batches, at);
-                while (record.next()) {
-                    if (record.offset() >= nextOffset
-                            && DeadLetter.of(record) instanceof DeadLetter letter
-                            && letter.group().equals(group)
-                            && isOfTopic.test(letter.topicId())) {
-                        add(letter, record.offset());
-                    }
-                }
-                nextOffset = Math.max(nextOffset, header.nextOffset());
-            }
-        }
+    /** All letters below the offset have been supplied. */
+    void advanceTo(long offset) {
+        nextOffset = Math.max(nextOffset, offset);
     }
 
-    private void add(DeadLetter letter, long letterOffset) {
-        if (sourceStarts.get(letter.partition()) instanceof Long logStart
+    /** The first held offset of each partition that has one. */
+    Map<Integer, Long> heldOffsets() {
+        Map<Integer, Long> offsets = new HashMap<>();
+        firsts.forEach((partition, first) -> offsets.put(partition, first.sourceOffset));
+        return offsets;
+    }
+
+    void onLetter(DeadLetter letter, long letterOffset) {
+        if (letterOffset >= nextOffset
+                && isOfTopic.test(letter.topicId())
+                && sourceStarts.get(letter.partition()) instanceof Long logStart
                 && letter.offset() >= logStart) {
             firsts.merge(
                     letter.partition(),

@@ -5,11 +5,13 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.queue.Queues;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.QueueDefaults;
 import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.records.DeadLetter;
 import io.taffrail.protocol.wire.HeldRecordsResponse.Cause;
 import io.taffrail.protocol.wire.HeldRecordsResponse.Held;
 import io.taffrail.protocol.wire.QueueKey;
@@ -72,6 +74,7 @@ final class TopicHold {
     private final UUID topicId;
     private final Queues queues;
     private final HoldSources sources;
+    private final DeadLetterReader reader;
     private final Executor worker;
     private final Map<PartitionId, List<Held>> held = new ConcurrentHashMap<>();
 
@@ -84,11 +87,17 @@ final class TopicHold {
     private final Map<ScanKey, DeadLetterScan> scans = new HashMap<>();
 
     TopicHold(
-            UUID topicId, RetentionHold hold, Queues queues, HoldSources sources, Executor worker) {
+            UUID topicId,
+            RetentionHold hold,
+            Queues queues,
+            HoldSources sources,
+            DeadLetterReader reader,
+            Executor worker) {
         this.topicId = topicId;
         this.hold = hold;
         this.queues = queues;
         this.sources = sources;
+        this.reader = reader;
         this.worker = worker;
     }
 
@@ -216,14 +225,33 @@ final class TopicHold {
                 var id = new PartitionId(letters.name(), letters.id(), partition.partition());
                 DeadLetterScan scan =
                         scans.computeIfAbsent(
-                                new ScanKey(group, id),
-                                _ -> new DeadLetterScan(sources, worker, group, id));
+                                new ScanKey(group, id), _ -> new DeadLetterScan(group));
                 done =
-                        done.thenCompose(_ -> scan.run(image, topic, logStarts))
-                                .thenAccept(offsets -> onDeadLetters(group, asked, offsets));
+                        done.thenCompose(_ -> scan(scan, id, image, topic, logStarts))
+                                .thenRun(() -> onDeadLetters(group, asked, scan.heldOffsets()));
             }
         }
         return done;
+    }
+
+    private CompletableFuture<Void> scan(
+            DeadLetterScan scan,
+            PartitionId letters,
+            MetadataImage image,
+            TopicImage topic,
+            Map<Integer, Long> logStarts) {
+        int uncleanEpoch = image.recovery().uncleanEpoch(letters.topicId(), letters.partition());
+        return sources.unfinished(DeadLetter.redriveGroup(topic.name(), scan.group()), letters)
+                .thenComposeAsync(
+                        range -> {
+                            scan.begin(
+                                    range.startOffset(),
+                                    logStarts,
+                                    uncleanEpoch,
+                                    id -> MirrorConfigs.isOrWas(image, topic, id));
+                            return reader.readTo(letters, scan, range.endOffset());
+                        },
+                        worker);
     }
 
     private static void onDeadLetters(

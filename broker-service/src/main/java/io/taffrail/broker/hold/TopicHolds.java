@@ -31,6 +31,7 @@ public final class TopicHolds {
     private final Partitions partitions;
     private final Queues queues;
     private final HoldSources sources;
+    private final DeadLetterReader reader;
     private final Executor worker;
     private final Map<UUID, TopicHold> topics = new ConcurrentHashMap<>();
 
@@ -44,6 +45,7 @@ public final class TopicHolds {
         this.partitions = partitions;
         this.queues = queues;
         this.sources = sources;
+        this.reader = new DeadLetterReader(sources::read, worker);
         this.worker = worker;
     }
 
@@ -59,7 +61,8 @@ public final class TopicHolds {
                         (_, known) ->
                                 known != null && known.hold.equals(hold)
                                         ? known
-                                        : new TopicHold(topicId, hold, queues, sources, worker));
+                                        : new TopicHold(
+                                                topicId, hold, queues, sources, reader, worker));
                 led.computeIfAbsent(topicId, _ -> new ArrayList<>()).add(partition);
             }
         }
