@@ -1,17 +1,18 @@
 package io.taffrail.gateway.definition;
 
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.config.TopicConfigs;
 import java.util.Map;
 
 /**
  * A topic's effective retention.
  *
- * @param ms the maximum age of records; {@code Long.MAX_VALUE} for no limit
+ * @param byTime the maximum ages of records
  * @param bytes the maximum size of a partition; {@code Long.MAX_VALUE} for no limit
  * @param isCompacted whether only the last record of each key is retained
  */
-record EffectiveRetention(long ms, long bytes, boolean isCompacted) {
+record EffectiveRetention(RetentionHold byTime, long bytes, boolean isCompacted) {
 
     /** The retention of a topic with the given overrides. */
     static EffectiveRetention of(EffectiveConfigs configs, Map<String, String> own) {
@@ -19,23 +20,35 @@ record EffectiveRetention(long ms, long bytes, boolean isCompacted) {
         boolean isCompacted = policy.contains("compact");
         return policy.contains("delete")
                 ? new EffectiveRetention(
-                        limit(value(configs, own, TopicConfigs.RETENTION_MS)),
-                        limit(value(configs, own, TopicConfigs.RETENTION_BYTES)),
+                        RetentionHold.of(
+                                value(configs, own, TopicConfigs.RETENTION_GROUPS),
+                                number(configs, own, TopicConfigs.RETENTION_MS),
+                                number(configs, own, TopicConfigs.RETENTION_MAX_MS)),
+                        limit(number(configs, own, TopicConfigs.RETENTION_BYTES)),
                         isCompacted)
-                : new EffectiveRetention(Long.MAX_VALUE, Long.MAX_VALUE, isCompacted);
+                : new EffectiveRetention(RetentionHold.of("", -1, -1), Long.MAX_VALUE, isCompacted);
     }
 
     boolean isMoreThan(EffectiveRetention other) {
-        return ms > other.ms || bytes > other.bytes || (!isCompacted && other.isCompacted);
+        return limit(byTime.retentionMs()) > limit(other.byTime.retentionMs())
+                || byTime.groups().stream()
+                        .anyMatch(group ->
+                                limit(byTime.limitMsFor(group))
+                                        > limit(other.byTime.limitMsFor(group)))
+                || bytes > other.bytes
+                || (!isCompacted && other.isCompacted);
     }
 
     private static String value(EffectiveConfigs configs, Map<String, String> own, String name) {
         return configs.topicValue(own, TopicConfigs.key(name)).value();
     }
 
+    private static long number(EffectiveConfigs configs, Map<String, String> own, String name) {
+        return Long.parseLong(value(configs, own, name).strip());
+    }
+
     /** -1 means no limit. */
-    private static long limit(String value) {
-        long number = Long.parseLong(value.strip());
+    private static long limit(long number) {
         return number < 0 ? Long.MAX_VALUE : number;
     }
 }

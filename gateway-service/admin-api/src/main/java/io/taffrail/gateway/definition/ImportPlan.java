@@ -223,7 +223,10 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
             }
             Map<String, String> own =
                     MirrorConfigs.without(image.configs(ConfigResource.topic(topic.name())));
-            Map<String, String> after = topic.settings() == null ? own : topic.settings();
+            Map<String, String> after =
+                    new TreeMap<>(topic.settings() == null ? own : topic.settings());
+            // Queues and webhooks add themselves to this list, so a file need not know it.
+            after.computeIfAbsent(TopicConfigs.RETENTION_GROUPS, own::get);
             var names = new TreeSet<>(own.keySet());
             names.addAll(after.keySet());
             for (String name : names) {

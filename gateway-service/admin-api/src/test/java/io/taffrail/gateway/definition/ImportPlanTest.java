@@ -138,6 +138,11 @@ class ImportPlanTest {
                 "cleanup.policy=|cleanup.policy=compact|true",
                 "cleanup.policy=|cleanup.policy=delete|true",
                 "cleanup.policy=delete|cleanup.policy=|false",
+                "retention.groups=a,b|retention.groups=a|true",
+                "retention.groups=a|retention.groups=|true",
+                "retention.groups=a|retention.groups=a,b|false",
+                "retention.groups=a|retention.max.ms=700000000|true",
+                "retention.groups=a|retention.max.ms=-1|false",
             })
     void reducedRetentionIsFlagged(String before, String after, boolean isLess) {
         MetadataImage image = with("orders", 1, setting(before));
@@ -145,6 +150,18 @@ class ImportPlanTest {
         assertThat(plan(List.of(file), image).changes())
                 .singleElement()
                 .satisfies(change -> assertThat(change.mayDeleteRecords()).isEqualTo(isLess));
+    }
+
+    @Test
+    void aFileThatDoesNotNameTheHeldGroupsKeepsThem() {
+        MetadataImage image =
+                with("orders", 1, Map.of("retention.groups", "mailers", "flush.ms", "5"));
+        String file = "{\"name\":\"orders\",\"settings\":{%s}}";
+
+        assertThat(plan(read(file.formatted("\"flush.ms\":\"5\"")), image).changes()).isEmpty();
+        assertThat(plan(read(file.formatted("")), image).changes().getFirst().differences())
+                .extracting(TopicChange.Difference::name)
+                .containsExactly("flush.ms");
     }
 
     private static Map<String, String> setting(String text) {
