@@ -67,6 +67,8 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
         hint="Each row becomes one record. The separator and the header are detected."
         accept=".csv,.tsv,.txt,text/csv"
         onChange={(chosen) => {
+          // Another file would be garbled by the encoding of the previous one.
+          if (file !== null) set({ encoding: DEFAULTS.encoding });
           setFile(chosen);
           setRevision((old) => old + 1);
         }}

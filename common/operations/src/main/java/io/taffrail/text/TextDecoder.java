@@ -43,9 +43,10 @@ public record TextDecoder(String source, @Nullable String encodingOption) {
      * character.
      */
     public InputStream utf8(InputStream in, @Nullable Charset named) throws IOException {
+        byte[] first = possibleMark(in);
         BOMInputStream start =
                 BOMInputStream.builder()
-                        .setInputStream(new ByteArrayInputStream(possibleMark(in)))
+                        .setInputStream(new ByteArrayInputStream(first))
                         .setByteOrderMarks(
                                 ByteOrderMark.UTF_8,
                                 ByteOrderMark.UTF_16LE,
@@ -59,7 +60,7 @@ public record TextDecoder(String source, @Nullable String encodingOption) {
                         : named == null ? UTF_8 : named;
         // Java would assume big-endian, and turn the little-endian text of Windows into other
         // letters.
-        if (charset.equals(UTF_16) || charset.equals(UTF_32)) {
+        if (first.length > 0 && (charset.equals(UTF_16) || charset.equals(UTF_32))) {
             throw new TextException(
                     "The text of %s has no byte-order mark, which %2$s requires. Specify %2$sLE or %2$sBE."
                             .formatted(source, charset));
@@ -72,7 +73,8 @@ public record TextDecoder(String source, @Nullable String encodingOption) {
                                 .setReader(strict(unmarked, charset))
                                 .setCharset(UTF_8)
                                 .get(),
-                charset);
+                charset,
+                start.hasBOM() || UTF_8.equals(named));
     }
 
     /**
@@ -116,14 +118,19 @@ public record TextDecoder(String source, @Nullable String encodingOption) {
                 "The text of %s %s. Save it as UTF-8%s.".formatted(source, cause, option));
     }
 
-    /** Rejects NUL, because UTF-16 without a mark is often valid UTF-8. */
+    /**
+     * Rejects NUL unless the encoding is certain, because UTF-16 without a mark is often valid
+     * UTF-8.
+     */
     private final class Utf8Bytes extends InputStream {
         private final InputStream in;
         private final Charset original;
+        private final boolean allowsNul;
 
-        Utf8Bytes(InputStream in, Charset original) {
+        Utf8Bytes(InputStream in, Charset original, boolean allowsNul) {
             this.in = in;
             this.original = original;
+            this.allowsNul = allowsNul;
         }
 
         @Override
@@ -145,10 +152,10 @@ public record TextDecoder(String source, @Nullable String encodingOption) {
             } catch (CharacterCodingException e) {
                 throw invalid(original);
             }
-            for (int i = from; i < from + count; i++) {
+            for (int i = from; i < from + count && !allowsNul; i++) {
                 if (to[i] == 0) {
                     throw failure(
-                            "contains a NUL character, so it is binary data, or UTF-16 without a byte-order mark",
+                            "contains a NUL character, as binary data and UTF-16 without a byte-order mark do",
                             "utf-16le");
                 }
             }

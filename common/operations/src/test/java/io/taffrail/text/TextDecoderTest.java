@@ -60,6 +60,17 @@ class TextDecoderTest {
     }
 
     @Test
+    void textThatIsKnownToBeUtf8CanContainNul() throws IOException {
+        assertThat(read("a\0b".getBytes(UTF_8), UTF_8)).isEqualTo("a\0b");
+        assertThat(read("\uFEFFa\0b".getBytes(UTF_8), null)).isEqualTo("a\0b");
+    }
+
+    @Test
+    void anEmptyTextNeedsNoMark() throws IOException {
+        assertThat(read(new byte[0], UTF_16)).isEmpty();
+    }
+
+    @Test
     void theByteOrderOfUtf16IsNotAssumed() {
         assertThatThrownBy(() -> read("a".getBytes(UTF_16LE), UTF_16))
                 .hasMessageEndingWith("Specify UTF-16LE or UTF-16BE.");
