@@ -5,8 +5,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.pem.PemContent;
@@ -19,6 +21,11 @@ final class Pem {
 
     private static final Pattern KEY_START =
             Pattern.compile("-----BEGIN [A-Z0-9 ]*PRIVATE KEY-----");
+
+    /** The parser would also take a signing request for one, and skip a damaged one. */
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("(?s)-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----");
+
     private static final String CONVERT = "convert it with `openssl pkcs8 -topk8`";
 
     private Pem() {}
@@ -44,13 +51,21 @@ final class Pem {
     }
 
     private static List<X509Certificate> certificates(String text) {
-        try {
-            return content(text).getCertificates();
-        } catch (IllegalStateException e) {
-            throw new IllegalArgumentException(
-                    "there is no certificate in PEM format (BEGIN CERTIFICATE), or one is damaged",
-                    e);
+        List<X509Certificate> certificates = new ArrayList<>();
+        for (MatchResult block : CERTIFICATE.matcher(text).results().toList()) {
+            try {
+                certificates.addAll(content(block.group()).getCertificates());
+            } catch (IllegalStateException e) {
+                throw new IllegalArgumentException(
+                        "certificate %d is damaged: replace it".formatted(certificates.size() + 1),
+                        e);
+            }
         }
+        if (certificates.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "there is no certificate in PEM format (BEGIN CERTIFICATE)");
+        }
+        return certificates;
     }
 
     private static PrivateKey key(String text, char @Nullable [] password) {

@@ -42,6 +42,19 @@ class TlsKeysTest {
     }
 
     @Test
+    void aSigningRequestInTheFileIsIgnoredButADamagedCertificateIsNot() throws IOException {
+        String intact = Files.readString(pem);
+        String block = "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n";
+
+        Files.writeString(pem, block.formatted("CERTIFICATE REQUEST", "AAAA") + intact);
+        assertThat(TlsKeys.ofListener("KAFKA", settings(), true).subject()).contains("CN=first");
+
+        Files.writeString(pem, intact + block.formatted("CERTIFICATE", "AA!A"));
+        assertThatThrownBy(() -> TlsKeys.ofListener("KAFKA", settings(), true))
+                .hasMessageContaining("is damaged");
+    }
+
+    @Test
     void aBrokenFileKeepsThePreviousCertificate() throws IOException {
         TlsKeys keys = TlsKeys.ofListener("KAFKA", settings(), true);
 
