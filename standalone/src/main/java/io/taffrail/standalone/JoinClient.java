@@ -129,7 +129,6 @@ final class JoinClient {
                                 : "the invitation is invalid, used or expired: " + INVITE);
             }
             JsonNode json = JsonMapper.shared().readTree(response.body());
-
             if (response.statusCode() >= 300) {
                 throw failure(
                         response.statusCode() == 404

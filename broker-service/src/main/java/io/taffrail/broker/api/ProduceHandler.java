@@ -231,7 +231,6 @@ final class ProduceHandler implements ApiHandler {
                             "only a super user can restore or mirror " + partition.id()));
             return;
         }
-
         exchange.frame().retain();
         operation.expectOneMore();
         partition.append(

@@ -68,7 +68,6 @@ public final class Compactor implements CompactionRunner {
     public synchronized void follow(CompactorSettings next) {
         settings = next;
         rate.limit(next.bytesPerS());
-
         threads.removeIf(thread -> !thread.isAlive());
         while (threads.size() < next.threads() && closing.getCount() > 0) {
             int number = threads.size();

@@ -30,7 +30,6 @@ public final class ExpiryLedger {
     }
 
     private final UUID incarnation;
-
     private final NavigableMap<Long, ExpiredRange> bySequence = new TreeMap<>();
 
     /** The sequence numbers of each source's ranges, in the order of their offsets. */

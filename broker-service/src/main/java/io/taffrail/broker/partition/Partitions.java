@@ -52,7 +52,6 @@ public final class Partitions {
 
     private final Map<ByName, Partition> byName = new ConcurrentHashMap<>();
     private final Map<ById, Partition> byId = new ConcurrentHashMap<>();
-
     private volatile MetadataImage image = MetadataImage.EMPTY;
     private boolean hasCaughtUp;
 
@@ -269,7 +268,6 @@ public final class Partitions {
     private void sweep(MetadataImage next, PartitionId id) {
         LogStore store = ports.store();
         Loop loop = loopOf(id.topic(), id.partition());
-
         LogDisposition disposition =
                 LogDisposition.of(next, id, localId, store.isMetadataVerified());
         if (disposition instanceof LogDisposition.Delete(String why)) {
@@ -384,7 +382,6 @@ public final class Partitions {
     /** Takes the partitions of a failed directory offline. Thread-safe. */
     public void goOffline(Collection<PartitionId> ids, String why) {
         var reason = new Rejection(ErrorCode.KAFKA_STORAGE_ERROR, why);
-
         for (PartitionId id : ids) {
             Partition partition = find(id.topicId(), id.partition());
             if (partition != null) {

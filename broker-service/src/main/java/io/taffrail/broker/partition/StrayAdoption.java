@@ -45,7 +45,6 @@ public final class StrayAdoption {
         PartitionId id = partition.id();
         List<Integer> replicas = partition.assigned().replicas();
         PartitionLog open = partition.log();
-
         if (replicas.size() > 1) {
             throw new IOException(
                     "%s has the replicas %s. Adopt the log into a partition whose only replica is on broker %d, then add replicas."

@@ -225,7 +225,6 @@ public final class DoubtLedger {
     }
 
     private synchronized void write() {
-
         var now =
                 new BrokerCheckpoint(
                         incarnations,

@@ -23,6 +23,11 @@ public final class ControllerHealth implements HealthIndicator {
         Health.Builder health;
         if (log.leaderId() < 0) {
             health = Health.down().withDetail("reason", NO_LEADER);
+        } else if (log.image().clusterId().isEmpty()) {
+            health =
+                    Health.down()
+                            .withDetail(
+                                    "reason", "this controller has not received the metadata yet");
         } else if (log.image().rulesLevel() < RulesLevels.SUPPORTED.min()) {
             // A rolling upgrade that started too early must not proceed to the next node.
             health = Health.down().withDetail("reason", RulesLevels.describeTooLow(log.image()));

@@ -116,7 +116,6 @@ public final class StateTopicRules {
     private static List<ConfigEdit> missingOverrides(MetadataImage image, TopicImage topic) {
         Map<String, String> own = image.configs(ConfigResource.topic(topic.name()));
         var edits = new ArrayList<ConfigEdit>();
-
         if (!own.containsKey(TopicConfigs.MIN_INSYNC_REPLICAS)) {
             int replicas = topic.partitions().getFirst().targetReplicas().size();
             int inherited =

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +28,9 @@ final class AutomaticUpgrade implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticUpgrade.class);
     private static final short LEVEL = RulesLevels.SUPPORTED.min();
     private static final long RETRY_MS = 1_000;
+
+    /** A leader of this release has raised the level by then. */
+    private static final int QUIET_ROUNDS = 10;
 
     private final QuorumConfig config;
     private final MetadataLog log;
@@ -53,7 +57,20 @@ final class AutomaticUpgrade implements AutoCloseable {
 
     /** Looks for older controllers until the log is known to have the level. */
     void watchVoters() {
-        repeat(() -> !isRaised(), this::isSupportedByMajority, () -> {});
+        var roundsWithLeader = new AtomicInteger();
+        repeat(
+                () -> !isRaised(),
+                () -> {
+                    var _ = isSupportedByMajority();
+                    if (isDue()
+                            && log.leaderId() >= 0
+                            && roundsWithLeader.incrementAndGet() == QUIET_ROUNDS) {
+                        LOG.warn(
+                                "this controller is not ready, because {}",
+                                RulesLevels.describeTooLow(log.image()));
+                    }
+                },
+                () -> {});
     }
 
     /**

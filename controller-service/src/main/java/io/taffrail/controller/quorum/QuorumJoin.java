@@ -45,7 +45,6 @@ final class QuorumJoin implements AutoCloseable {
     private final QuorumConfig config;
     private final RaftServer server;
     private final JoinMarker marker;
-
     private final CountDownLatch closed = new CountDownLatch(1);
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -63,7 +62,6 @@ final class QuorumJoin implements AutoCloseable {
         this.config = config;
         this.server = server;
         this.marker = marker;
-
         this.thread =
                 Thread.ofPlatform().daemon().name("controller-admission").unstarted(this::run);
     }
@@ -116,7 +114,6 @@ final class QuorumJoin implements AutoCloseable {
         if (established.isEmpty()) {
             return begin(others);
         }
-
         for (Established other : established) {
             if (other.isLeader() && other.isStable()) {
                 return join(other, established);

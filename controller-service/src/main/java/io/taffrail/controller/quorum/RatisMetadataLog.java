@@ -190,7 +190,6 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     private void open(JoinMarker marker) throws IOException {
-
         var machine =
                 new RatisStateMachine(
                         state,

@@ -262,7 +262,6 @@ public final class ClusterSettings {
                     overrides.getFirst().describe() + ". " + overrides.getFirst().remedy());
         }
         Map<String, String> cluster = staticValues(image);
-
         var differences = new ArrayList<String>();
         for (DataSetting setting : DataSetting.ALL) {
             String own = setting.in(properties);

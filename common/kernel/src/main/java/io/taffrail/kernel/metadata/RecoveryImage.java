@@ -212,7 +212,6 @@ public final class RecoveryImage {
             // Controllers that start from a snapshot of a lower level have none.
             case FeatureLevelChanged e when e.level() < RulesLevels.REPLICA_REPORTS ->
                     with(TreePMap.empty()).with(TreePSet.empty(), times);
-
             case RecoveryRestored e -> {
                 RecoveryImage restored =
                         withStopped(TreePSet.from(e.stoppedNodes()))

@@ -23,7 +23,6 @@ public final class Rollback {
         if (!known.clusterId().equals(current.clusterId())) {
             return "cluster id " + known.clusterId();
         }
-
         if (current.nextProducerId() < known.nextProducerId()) {
             return "producer id " + (known.nextProducerId() - 1);
         }

@@ -116,7 +116,7 @@ public record RulesLevels(short min, short max) {
 
     /** Why a node cannot serve metadata below the supported levels, and the remedy. */
     public static String describeTooLow(MetadataImage image) {
-        return "the cluster is at %s level %d, but this release requires level %d: if all other nodes run 0.5.0, run `taffrail cluster finalize-upgrade`; otherwise stop all nodes, and then start each with this release (docs/guides/upgrade.md)"
+        return "the cluster is at %s level %d, but this release requires level %d: stop all nodes, and then start each with this release. To upgrade node by node, run 0.5.0 on every node, including this one, and run `taffrail cluster finalize-upgrade` first (docs/guides/upgrade.md)"
                 .formatted(FEATURE, image.rulesLevel(), SUPPORTED.min);
     }
 

@@ -59,7 +59,6 @@ public final class ScheduleTopics {
 
     /** Why the topic cannot have a schedule, or null. It need not exist. */
     public static @Nullable Rejection rejection(MetadataImage image, String topic) {
-
         int lengthMax = TopicNames.LENGTH_MAX - PREFIX.length();
         if (topic.length() > lengthMax) {
             return invalid(

@@ -50,7 +50,6 @@ public final class AuditTrail {
             BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller,
             Executor executor,
             Executor retryExecutor) {
-
         this.controller = controller;
         this.executor = executor;
         this.retryExecutor = retryExecutor;
@@ -72,7 +71,6 @@ public final class AuditTrail {
 
     public void record(Caller caller, Audit audit) {
         log(caller, audit);
-
         var entry = new Entry(caller, audit);
         synchronized (waiting) {
             if (waiting.size() >= WAITING_MAX) {

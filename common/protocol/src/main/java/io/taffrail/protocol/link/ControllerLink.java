@@ -75,7 +75,6 @@ public final class ControllerLink implements AutoCloseable {
     private BooleanSupplier wantsFence = () -> false;
     private Runnable onUnfenced = () -> {};
     private final Map<String, String> settings = new TreeMap<>();
-
     private int attempt;
     private final RetryNotices notices = new RetryNotices();
     private volatile Phase phase = Phase.UNREGISTERED;
@@ -362,9 +361,7 @@ public final class ControllerLink implements AutoCloseable {
         var request =
                 RegistrationMessages.request(
                         config, image().clusterId(), logDirectories, nodeEpoch);
-
         if (!settings.isEmpty()) {
-
             DeclaredSettings.write(request, settings);
         }
         client.send(

@@ -40,7 +40,6 @@ class AuditTrailTest {
 
     @Test
     void entriesReachTheControllerInOrderAfterAnOutage() {
-
         List<String> stored = new CopyOnWriteArrayList<>();
         var attempts = new AtomicInteger();
         var trail =

@@ -240,14 +240,8 @@ class PromotionTest {
     }
 
     @Test
-    void theReservationOfAnEarlierReleaseIsRejectedButThatOfTheSourceIsCopied() {
+    void aReservationOfTheSourceIsCopied() {
         afterTheFirstCopy(() -> {
-            ByteBuffer reservation = new SchemaIdMargin().batchAt(1, source.clock.nowMs());
-
-            assertThatThrownBy(() -> logs(target).restore(partition(target, SCHEMAS), reservation))
-                    .hasMessageContaining("too old to promote topic _schemas");
-            assertThat(end(target, SCHEMAS)).isOne();
-
             logs(source)
                     .append(
                             partition(source, SCHEMAS),
