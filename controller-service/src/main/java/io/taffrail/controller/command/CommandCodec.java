@@ -47,7 +47,7 @@ public final class CommandCodec {
     static final int VERSION = 1;
 
     /** The initial feature level of versions that did not record it in the command. */
-    private static final short IMPLICIT_LEVEL = 4;
+    public static final short IMPLICIT_LEVEL = 4;
 
     /** A command that changes nothing once the cluster exists, and that every release can read. */
     public static final ControllerCommand NO_CHANGE = new CreateCluster(IMPLICIT_LEVEL);

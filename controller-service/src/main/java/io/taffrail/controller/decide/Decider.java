@@ -82,7 +82,7 @@ public final class Decider {
             case DeleteTopic c -> TopicRules.delete(image, c);
             case CreatePartitions c -> TopicRules.addPartitions(image, c, stamp.seed());
             case AlterConfigs c -> ConfigRules.alter(image, c, stamp.nowMs());
-            case RegisterNode c -> BrokerRules.register(image, c, index);
+            case RegisterNode c -> FeatureRules.register(image, c, index);
             case FenceNode c -> BrokerRules.fence(image, c);
             case UnfenceNode c -> BrokerRules.unfence(image, c);
             case BeginShutdown c -> BrokerRules.beginShutdown(image, c);

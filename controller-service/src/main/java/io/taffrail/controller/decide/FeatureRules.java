@@ -1,5 +1,6 @@
 package io.taffrail.controller.decide;
 
+import io.taffrail.controller.command.CommandCodec;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.Rejected;
@@ -10,6 +11,7 @@ import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ChangeLosses;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
+import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.access.AccessChange.StoreGroupList;
@@ -27,6 +29,7 @@ import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +112,26 @@ public final class FeatureRules {
                                 RULES,
                                 supported,
                                 present));
+    }
+
+    /**
+     * Reads stored data: builds up to level 4 did not log the level at which they created a
+     * cluster. It was their highest, which their first node shows. At level 4, a replay would
+     * reject the nodes of the earlier builds, and then all their topics.
+     */
+    static Decision<MetadataEvent, CommandReply> register(
+            MetadataImage image, RegisterNode command, long index) {
+        short max = Objects.requireNonNullElse(command.levels(), FIRST).max();
+        if (image.rulesLevel() != CommandCodec.IMPLICIT_LEVEL
+                || max >= CommandCodec.IMPLICIT_LEVEL
+                || !image.nodes().isEmpty()) {
+            return BrokerRules.register(image, command, index);
+        }
+        var created = new FeatureLevelChanged(RULES, max);
+        var registered = BrokerRules.register(image.evolve(created, index), command, index);
+        var events = new ArrayList<>(registered.events());
+        events.addFirst(created);
+        return new Decision<>(events, registered.reply());
     }
 
     static Decision<MetadataEvent, CommandReply> update(
