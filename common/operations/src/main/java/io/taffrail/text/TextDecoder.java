@@ -155,7 +155,7 @@ public record TextDecoder(String source, @Nullable String encodingOption) {
             for (int i = from; i < from + count && !allowsNul; i++) {
                 if (to[i] == 0) {
                     throw failure(
-                            "contains a NUL character, as binary data and UTF-16 without a byte-order mark do",
+                            "contains a NUL character, as binary data and UTF-16 without a byte-order mark do, and is not declared as UTF-8",
                             "utf-16le");
                 }
             }

@@ -1,12 +1,15 @@
 package io.taffrail.systemtest.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.taffrail.systemtest.Program;
 import io.taffrail.systemtest.SourceTree;
 import io.taffrail.systemtest.stored.Sample.Ending;
 import io.taffrail.systemtest.stored.Sample.Shape;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -44,9 +47,19 @@ class StoreSamples {
             }
             if (sample.ending() == Ending.STOPPED) {
                 nodes.stop();
+            } else if (sample.level() < Workload.LEVEL_OF_USERS) {
+                awaitStoredPurge(directory);
             }
         }
         sample.store(directory, contents);
+    }
+
+    /** The first builds acknowledged a purge some seconds before they stored it. */
+    private static void awaitStoredPurge(Path directory) {
+        Path starts = directory.resolve("node-1/data/broker/log-start-offset-checkpoint");
+        await().atMost(Duration.ofMinutes(2))
+                .until(() ->
+                        Files.exists(starts) && Files.readString(starts).contains("orders 0 2"));
     }
 
     private static Path build(Sample sample) {
