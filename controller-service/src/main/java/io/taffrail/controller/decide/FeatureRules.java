@@ -122,11 +122,7 @@ public final class FeatureRules {
     static Decision<MetadataEvent, CommandReply> register(
             MetadataImage image, RegisterNode command, long index) {
         short max = Objects.requireNonNullElse(command.levels(), FIRST).max();
-        // Later builds also logged no levels for a node that arrived while the cluster was created.
-        boolean isEarly =
-                command.levels() == null && !command.clusterId().equals(image.clusterId());
-        if (isEarly
-                || image.rulesLevel() != CommandCodec.IMPLICIT_LEVEL
+        if (image.rulesLevel() != CommandCodec.IMPLICIT_LEVEL
                 || max >= CommandCodec.IMPLICIT_LEVEL
                 || !image.nodes().isEmpty()) {
             return BrokerRules.register(image, command, index);

@@ -34,8 +34,7 @@ class FirstLevelTest {
     }
 
     @Test
-    void aNodeThatArrivedDuringTheCreationOrAfterAnotherIsStillRejected() {
-        assertThat(given.rejection(node(1, "", null))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+    void anOlderNodeAfterTheFirstIsStillRejected() {
         given.when(node(1, "", upTo(4)));
 
         assertThat(given.rejection(node(2, "", upTo(3)))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
