@@ -18,6 +18,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.TransactionMarker;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Handles AppendIf v0, a Taffrail extension. It appends a record if the log has no record with that
  * key newer than the sender knows, or a batch if the log has no newer records at all. Other
  * producers write concurrently, so only the leader can decide: it checks the condition when all
- * earlier appends are in the log.
+ * earlier appends are in the log. A node can also append a {@link TransactionMarker#FENCE}.
  */
 public final class AppendIfHandler implements ApiHandler {
 
@@ -66,12 +67,51 @@ public final class AppendIfHandler implements ApiHandler {
                                             .formatted(request.topic(), request.partition()))));
             return;
         }
+        if (exchange.isFromNode() && isFence(ByteBuffer.wrap(request.batch()))) {
+            fence(partition, request, exchange);
+            return;
+        }
         Rejection reserved = partitions.writeRejection(partition, exchange::isFromNode);
         if (reserved != null) {
             exchange.respond(errorResponse(reserved));
             return;
         }
         append(partition, request, exchange.peer(), exchange.receivedNs(), exchange::respond);
+    }
+
+    private static boolean isFence(ByteBuffer batch) {
+        var header = new BatchHeader();
+        return header.wrapIfComplete(batch, 0)
+                && header.isControl()
+                && TransactionMarker.FENCE.equals(TransactionMarker.in(batch, 0));
+    }
+
+    private static void fence(Partition partition, AppendIfRequest request, Exchange exchange) {
+        Rejection rejection = validatePartition(partition, request.condition());
+        if (rejection != null) {
+            exchange.respond(errorResponse(rejection));
+            return;
+        }
+        partition.append(
+                new PendingAppend(
+                        new AppendRequest(
+                                ByteBuffer.wrap(request.batch()), AppendOrigin.NEXT_EPOCH_MARKER),
+                        Acks.ALL,
+                        exchange.receivedNs() + request.timeoutMs() * 1_000_000L,
+                        () -> {},
+                        result -> exchange.respond(responseToFence(result)),
+                        // With a precondition, earlier batches are written and so can be read.
+                        _ -> true));
+    }
+
+    private static AppendIfResponse responseToFence(AppendResult result) {
+        return result instanceof Appended fence && !isOfEarlierBatch(fence)
+                ? AppendIfResponse.of(new AppendOutcome.Changed(fence.lastOffset() + 1))
+                : response(result);
+    }
+
+    private static boolean isOfEarlierBatch(Appended result) {
+        return result.isDuplicate() && result.firstOffset() != Appended.UNKNOWN_OFFSET;
     }
 
     /** Appends to a partition of this broker. The simulation calls it without a connection. */
@@ -107,25 +147,33 @@ public final class AppendIfHandler implements ApiHandler {
 
     private static @Nullable Rejection validate(
             Partition partition, AppendCondition condition, ByteBuffer batch) {
+        Rejection rejection = validatePartition(partition, condition);
+        if (rejection != null) {
+            return rejection;
+        }
+        if (batch.remaining() < BatchHeader.SIZE_BYTES) {
+            return new Rejection(
+                    ErrorCode.INVALID_RECORD, "no record was sent for partition " + partition.id());
+        }
+        return new BatchHeader().wrap(batch, 0).isTransactional()
+                ? new Rejection(
+                        ErrorCode.INVALID_TXN_STATE,
+                        "no transaction is open for " + partition.id() + ": begin one first")
+                : null;
+    }
+
+    private static @Nullable Rejection validatePartition(
+            Partition partition, AppendCondition condition) {
         if (isOfAnotherTopic(partition, condition)) {
             return new Rejection(
                     ErrorCode.UNKNOWN_TOPIC_ID,
                     "partition %s does not belong to the topic with id %s"
                             .formatted(partition.id(), condition.topicId()));
         }
-        if (batch.remaining() < BatchHeader.SIZE_BYTES) {
-            return new Rejection(
-                    ErrorCode.INVALID_RECORD, "no record was sent for partition " + partition.id());
-        }
-        if (CoordinatedTopics.contains(partition.id().topic())) {
-            return new Rejection(
-                    ErrorCode.INVALID_TOPIC_EXCEPTION,
-                    "only the coordinator can write to " + partition.id());
-        }
-        return new BatchHeader().wrap(batch, 0).isTransactional()
+        return CoordinatedTopics.contains(partition.id().topic())
                 ? new Rejection(
-                        ErrorCode.INVALID_TXN_STATE,
-                        "no transaction is open for " + partition.id() + ": begin one first")
+                        ErrorCode.INVALID_TOPIC_EXCEPTION,
+                        "only the coordinator can write to " + partition.id())
                 : null;
     }
 

@@ -114,6 +114,10 @@ final class ProducerCheck {
             // The first attempt is part of the same write.
             return header.maxTimestamp();
         }
+        return storedAppendTimeOf(offset);
+    }
+
+    private long storedAppendTimeOf(long offset) throws IOException {
         for (Segment segment : state.segments.reversed()) {
             if (segment.baseOffset() <= offset) {
                 BatchScanner scanner = segment.scanFrom(offset, segment.sizeBytes());
@@ -161,13 +165,20 @@ final class ProducerCheck {
         return UNCONFIRMED;
     }
 
-    private @Nullable AppendResult checkMarker(AppendRequest request, long nextOffset) {
+    private @Nullable AppendResult checkMarker(AppendRequest request, long nextOffset)
+            throws IOException {
         TransactionMarker marker = TransactionMarker.in(request.batches(), header.position());
         if (marker == null) {
             return new Rejected(
                     new Rejection(
                             ErrorCode.INVALID_RECORD,
                             "the control batch is not a transaction marker"));
+        }
+        if (marker.equals(TransactionMarker.FENCE)
+                && state.producers.batchBefore(header)
+                        instanceof Verdict.Duplicate(long first, long last)) {
+            return new Appended(
+                    first, last, storedAppendTimeOf(first), state.logStartOffset(), true);
         }
         boolean isOfNextEpoch = request.origin() == AppendOrigin.NEXT_EPOCH_MARKER;
         MarkerVerdict verdict = state.producers.checkMarker(header, marker, isOfNextEpoch);

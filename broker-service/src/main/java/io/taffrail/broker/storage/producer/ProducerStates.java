@@ -196,6 +196,14 @@ public final class ProducerStates {
         return isOfNextEpoch && epoch <= entry.epoch() ? MarkerVerdict.DONE : MarkerVerdict.NEEDED;
     }
 
+    /** The batch that a {@link TransactionMarker#FENCE} comes too late for, or null. */
+    public Verdict.@Nullable Duplicate batchBefore(BatchHeader fence) {
+        ProducerEntry entry = entries.get(fence.producerId());
+        return entry == null || entry.batchCount() == 0 || entry.epoch() + 1 != fence.producerEpoch()
+                ? null
+                : new Verdict.Duplicate(entry.firstOffsets()[0], entry.lastOffsets()[0]);
+    }
+
     /** The result of {@link #checkMarker}. */
     public enum MarkerVerdict {
         NEEDED,
@@ -216,6 +224,10 @@ public final class ProducerStates {
             BatchHeader batch, @Nullable TransactionMarker marker, long appendMs) {
         ProducerEntry before = entries.get(batch.producerId());
         if (batch.isControl()) {
+            if (before == null && TransactionMarker.FENCE.equals(marker)) {
+                undos.addLast(new Undo(batch.producerId(), null, false));
+                put(ProducerEntry.empty(batch.producerId(), batch.producerEpoch(), appendMs));
+            }
             // A marker of an unknown producer has no transaction to end here.
             return marker == null || before == null ? null : end(before, batch, marker, appendMs);
         }

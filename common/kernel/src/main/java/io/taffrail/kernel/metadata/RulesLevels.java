@@ -18,6 +18,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, the defaults keep unfinished work, positions and three replicas. */
     public static final short SAFE_DEFAULTS = 12;
 
+    /** From this level on, an idempotency key for one partition needs no transaction. */
+    public static final short CLAIMED_KEYS = 12;
+
     // The levels below read stored data: a controller decides each logged command again, by the
     // rules of the level that its log had. Brokers and gateways must not use them.
 

@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record TransactionMarker(boolean isCommit, int coordinatorEpoch) {
 
+    /**
+     * Ends no transaction. It keeps the batch of its producer's previous epoch out of the log, and
+     * is not written if the log already has that batch.
+     */
+    public static final TransactionMarker FENCE = new TransactionMarker(false, Integer.MAX_VALUE);
+
     private static final short VERSION = 0;
     private static final short ABORT = 0;
     private static final short COMMIT = 1;

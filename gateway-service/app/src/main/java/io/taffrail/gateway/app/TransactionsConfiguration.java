@@ -7,9 +7,12 @@ import io.micrometer.core.instrument.Timer;
 import io.taffrail.gateway.app.RecordsConfiguration.RecordsIn;
 import io.taffrail.gateway.clusterclient.ClusterAdmin;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.ConditionalWriter;
 import io.taffrail.gateway.clusterclient.KeyedWrites;
 import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.PartitionWriter;
 import io.taffrail.gateway.clusterclient.Transactions;
+import io.taffrail.gateway.idempotency.ClaimPorts;
 import io.taffrail.gateway.idempotency.IdempotencyPartitions;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
 import io.taffrail.gateway.produce.BatchingProducer;
@@ -100,13 +103,21 @@ class TransactionsConfiguration {
             GatewayConfig config,
             ClusterMetadata metadata,
             PartitionReader reader,
+            PartitionWriter writer,
+            ConditionalWriter conditionalWriter,
+            ClusterAdmin admin,
             TopicDirectory topics,
             TransactionPorts ports,
             MeterRegistry meters) {
         var partitions =
                 new IdempotencyPartitions(
                         ports,
-                        reader,
+                        new ClaimPorts(
+                                reader,
+                                writer,
+                                conditionalWriter,
+                                admin::newProducerId,
+                                metadata::image),
                         config.nodeId(),
                         () ->
                                 topics.configs()

@@ -79,7 +79,7 @@ public final class MemoryTransactions implements Transactions {
         return completed(transactions.end(transactionalId, producer, isCommitted));
     }
 
-    private <T> CompletableFuture<T> completed(CompletableFuture<T> response) {
+    public <T> CompletableFuture<T> completed(CompletableFuture<T> response) {
         mayBeOpen = true;
         return CompletableFuture.completedFuture(cluster.loops.join(response));
     }

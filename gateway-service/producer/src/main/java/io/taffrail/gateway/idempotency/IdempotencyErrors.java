@@ -1,5 +1,6 @@
 package io.taffrail.gateway.idempotency;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.KeyMemory;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -13,6 +14,16 @@ final class IdempotencyErrors {
         return new Rejection(
                 ErrorCode.DUPLICATE_RESOURCE,
                 "another request with this Idempotency-Key is in progress: retry in a second to get its response");
+    }
+
+    static Rejection moved() {
+        return new Rejection(ErrorCode.NOT_COORDINATOR, "the idempotency key has moved: retry");
+    }
+
+    static Rejection unconfirmed(TopicPartition partition) {
+        return new Rejection(
+                ErrorCode.REQUEST_TIMED_OUT,
+                "the leader of " + partition + " has not confirmed the write");
     }
 
     /** The result of a lookup for an unused key. */

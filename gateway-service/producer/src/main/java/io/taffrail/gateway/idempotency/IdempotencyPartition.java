@@ -11,7 +11,6 @@ import io.taffrail.gateway.transaction.PartitionRecords;
 import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TransactionBatcher;
 import io.taffrail.gateway.transaction.TransactionPorts;
-import io.taffrail.gateway.transaction.WaitingWrite;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
@@ -31,12 +30,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idempotency keys of one partition that this gateway owns. A request's records and its key are
- * written in one transaction. It commits only once every earlier entry of the partition is known,
- * and none has one of its keys. If two gateways write the same key, the later one therefore aborts,
- * whichever transactional ids they use. Owned by the loop.
+ * The idempotency keys of one partition that this gateway owns. A request's key is written in a
+ * {@link Claim} before its records, or in one transaction with them. Either proceeds only once
+ * every earlier record of the partition is known, and none has one of its keys. If two gateways
+ * write the same key, the later one therefore yields. Owned by the loop.
  */
-final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Write> {
+final class IdempotencyPartition
+        implements CommitSteps<PendingWrite>, ClaimedWrites.Owner, KeyLog.Listener {
 
     /** Clients retry soon, so a key is kept at least this long even if memory is short. */
     private static final long ALWAYS_KEPT_MS = 3_600_000;
@@ -50,8 +50,11 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
     private final KeyLog log;
     private final KeyMemory memory;
     private final KeyTable table;
-    private final Map<KeyHash, Write> inProgress = new HashMap<>();
-    private final TransactionBatcher<Write> commits;
+    private final Map<KeyHash, PendingWrite> inProgress = new HashMap<>();
+    private final KeyLogWriter writer;
+    private final ClaimedWrites claims;
+    private final ForeignClaims foreignClaims;
+    private final TransactionBatcher<PendingWrite> commits;
 
     /** A closed log does not call back, so {@link #close} completes these. */
     private final Set<CompletableFuture<CallResult<KeyedOutcome>>> awaitingRoom =
@@ -63,35 +66,14 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
     /** Where the next entries begin if no other producer writes to the partition. */
     private long expectedOffset;
 
+    /** Loading may evict the keys before this offset. */
+    private long keptFromOffset;
+
     private boolean isClosed;
-
-    /** A request whose records are being written. */
-    static final class Write extends WaitingWrite {
-        private final KeyHash key;
-        private final KeyHash fingerprint;
-        private final CompletableFuture<CallResult<KeyedOutcome>> result;
-
-        /** Whether a transaction with this write may have committed without a response. */
-        private boolean isUndecided;
-
-        /** Whether it only looks up the key. It is queued like a write until the log is read. */
-        private final boolean isLookup;
-
-        Write(
-                KeyedWrite keyed,
-                AtomicWrite write,
-                long untilNs,
-                CompletableFuture<CallResult<KeyedOutcome>> result) {
-            super(write, untilNs);
-            this.key = keyed.key();
-            this.fingerprint = keyed.fingerprint();
-            this.result = result;
-            this.isLookup = keyed.content().length == 0;
-        }
-    }
 
     IdempotencyPartition(
             TransactionPorts ports,
+            ClaimPorts claimPorts,
             TopicPartition partition,
             LongSupplier retentionMs,
             KeyLog log,
@@ -103,6 +85,10 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
         this.log = log;
         this.memory = memory;
         this.table = new KeyTable(memory, indexCount);
+        this.writer = new KeyLogWriter(ports, claimPorts.writer(), partition, this::onAppended);
+        var fences = new ClaimFences(ports, claimPorts, () -> isClosed);
+        this.claims = new ClaimedWrites(ports, claimPorts, writer, fences, this);
+        this.foreignClaims = new ForeignClaims(writer, fences, this::load);
         String id = IdempotencyTopic.transactionalId(partition.partition());
         this.commits = new TransactionBatcher<>(ports, List.of(id), true, this);
     }
@@ -112,7 +98,11 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
             rejectAsMoved(result);
             return;
         }
-        Write other = inProgress.get(keyed.key());
+        PendingWrite other = inProgress.get(keyed.key());
+        if (other != null && other.stored != null) {
+            result.complete(result(other.stored, keyed.fingerprint(), true));
+            return;
+        }
         if (other != null) {
             result.complete(
                     CallResult.failure(
@@ -136,9 +126,7 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
     }
 
     private static void rejectAsMoved(CompletableFuture<CallResult<KeyedOutcome>> result) {
-        result.complete(
-                CallResult.failure(
-                        ErrorCode.NOT_COORDINATOR, "the idempotency key has moved: retry"));
+        result.complete(CallResult.failure(IdempotencyErrors.moved()));
     }
 
     private void makeRoomFor(KeyedWrite keyed, CompletableFuture<CallResult<KeyedOutcome>> result) {
@@ -168,16 +156,20 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
                                     + unreadable.getMessage()));
             return;
         }
-        Write write = write(keyed, content, result);
+        PendingWrite write = write(keyed, content, result);
         inProgress.put(write.key, write);
-        commits.add(write);
+        if (claims.accepts(content)) {
+            claims.add(write);
+        } else {
+            commits.add(write);
+        }
     }
 
-    private Write write(
+    private PendingWrite write(
             KeyedWrite keyed,
             AtomicWrite content,
             CompletableFuture<CallResult<KeyedOutcome>> result) {
-        return new Write(
+        return new PendingWrite(
                 keyed, content, ports.deadlineAfterMs(ports.limits().deliveryTimeoutMs()), result);
     }
 
@@ -237,6 +229,8 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
     void close() {
         isClosed = true;
         commits.close();
+        claims.close();
+        writer.close();
         log.close();
         table.close();
         awaitingRoom.forEach(IdempotencyPartition::rejectAsMoved);
@@ -249,16 +243,58 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
                         end,
                         () -> {
                             expectedOffset = log.position();
+                            claims.start();
                             ready.run();
                         }));
     }
 
     private void readTo(long end, Runnable onEnd) {
+        Runnable onRead =
+                () -> {
+                    foreignClaims.resolve();
+                    onEnd.run();
+                };
         log.firstSince(
                 keptSinceMs(),
-                kept ->
-                        log.readTo(
-                                end, sinceMs(), (key, offset) -> load(key, offset, kept), onEnd));
+                kept -> {
+                    keptFromOffset = kept;
+                    log.readTo(end, sinceMs(), this, onRead);
+                });
+    }
+
+    @Override
+    public void onKey(KeyHash key, long offset) {
+        load(key, offset);
+    }
+
+    @Override
+    public void onClaim(ProducerIdentity id, @Nullable Claim claim) {
+        if (!claims.isOwn(id)) {
+            foreignClaims.follow(id, claim);
+        }
+    }
+
+    private void onAppended(long firstOffset, long endOffset) {
+        if (firstOffset == log.position()) {
+            log.skipTo(endOffset);
+        }
+    }
+
+    @Override
+    public void confirm(List<PendingWrite> group, long claimOffset, Consumer<Boolean> mayWrite) {
+        if (log.position() >= claimOffset) {
+            mayWrite.accept(areUnused(group));
+        } else {
+            readTo(claimOffset, () -> mayWrite.accept(areUnused(group)));
+        }
+    }
+
+    @Override
+    public void onEntry(KeyHash key, long offset) {
+        inProgress.remove(key);
+        if (!isClosed) {
+            table.put(key, offset);
+        }
     }
 
     @Override
@@ -267,7 +303,7 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
     }
 
     @Override
-    public void confirm(List<Write> group, PartitionRecords last, Consumer<Boolean> mayCommit) {
+    public void confirm(List<PendingWrite> group, PartitionRecords last, Consumer<Boolean> mayCommit) {
         if (isClosed || !last.isContiguous()) {
             mayCommit.accept(false);
         } else if (last.firstOffset() == expectedOffset) {
@@ -277,17 +313,23 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
         }
     }
 
-    private boolean areUnused(List<Write> group) {
+    private boolean areUnused(List<PendingWrite> group) {
         return !isIncomplete
-                && group.stream().allMatch(write -> table.offset(write.key) == KeyIndex.NONE);
+                && group.stream()
+                        .allMatch(write ->
+                                table.offset(write.key) == KeyIndex.NONE
+                                        && !foreignClaims.contain(write.key));
     }
 
-    private void load(KeyHash key, long offset, long keptFrom) {
+    private void load(KeyHash key, long offset) {
+        if (isClosed) {
+            return;
+        }
         boolean hasRoom =
                 table.offset(key) != KeyIndex.NONE
                         || (!isIncomplete && table.reserve(inProgress.size() + 1));
         if (!hasRoom && !isIncomplete) {
-            table.evictOldest(keptFrom);
+            table.evictOldest(keptFromOffset);
             hasRoom = table.reserve(inProgress.size() + 1);
         }
         if (hasRoom) {
@@ -299,10 +341,14 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
 
     /** A key that was committed meanwhile, here or by another gateway, is not written again. */
     @Override
-    public boolean isNeeded(Write write) {
+    public boolean isNeeded(PendingWrite write) {
         long offset = table.offset(write.key);
         if (offset == KeyIndex.NONE && isIncomplete) {
             rejected(write, IdempotencyErrors.full(memory));
+            return false;
+        }
+        if (offset == KeyIndex.NONE && foreignClaims.contain(write.key)) {
+            rejected(write, IdempotencyErrors.inProgress());
             return false;
         }
         if (offset == KeyIndex.NONE) {
@@ -319,7 +365,7 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
         return false;
     }
 
-    private CallResult<KeyedOutcome> storedResult(Write write, Optional<KeyEntry> entry) {
+    private CallResult<KeyedOutcome> storedResult(PendingWrite write, Optional<KeyEntry> entry) {
         return entry.map(known -> result(known, write.fingerprint, !write.isUndecided))
                 .orElseGet(() -> CallResult.failure(IdempotencyErrors.inProgress()));
     }
@@ -331,13 +377,13 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
 
     @Override
     public PartitionRecords last(
-            List<Write> group, List<RecordPositions> places, ProducerIdentity producer) {
+            List<PendingWrite> group, List<RecordPositions> places, ProducerIdentity producer) {
         var entries =
                 new PartitionRecords(
                         partition, producer, ports.batchBytesMax().applyAsInt(partition.topic()));
         long nowMs = ports.clock().nowMs();
         for (int i = 0; i < group.size(); i++) {
-            Write write = group.get(i);
+            PendingWrite write = group.get(i);
             var entry = new KeyEntry(write.key, write.fingerprint, places.get(i).toBytes());
             entries.add(entry.record(partition.partition(), nowMs), i, 0);
         }
@@ -346,7 +392,7 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
 
     @Override
     public void committed(
-            List<Write> group, List<RecordPositions> places, @Nullable PartitionRecords last) {
+            List<PendingWrite> group, List<RecordPositions> places, @Nullable PartitionRecords last) {
         if (!isClosed) {
             Objects.requireNonNull(last)
                     .forEach((write, _, offset, _) -> table.put(group.get(write).key, offset));
@@ -355,14 +401,14 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
             expectedOffset = last.firstOffset() + group.size() + 1;
         }
         for (int i = 0; i < group.size(); i++) {
-            Write write = group.get(i);
+            PendingWrite write = group.get(i);
             inProgress.remove(write.key);
             write.result.complete(CallResult.of(new KeyedOutcome(false, places.get(i).toBytes())));
         }
     }
 
     @Override
-    public void rejected(Write write, Rejection why) {
+    public void rejected(PendingWrite write, Rejection why) {
         inProgress.remove(write.key, write);
         write.result.complete(
                 CallResult.failure(
@@ -373,7 +419,7 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
 
     /** The log reveals the outcome once the producer has been initialized again. */
     @Override
-    public void undecided(List<Write> group, Rejection why) {
+    public void undecided(List<PendingWrite> group, Rejection why) {
         group.forEach(write -> write.isUndecided = true);
         commits.requeue(group);
     }

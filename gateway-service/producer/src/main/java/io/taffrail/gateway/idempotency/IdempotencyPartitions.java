@@ -1,7 +1,6 @@
 package io.taffrail.gateway.idempotency;
 
 import io.taffrail.gateway.clusterclient.CallResult;
-import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.keys.KeyMemory;
@@ -29,7 +28,7 @@ public final class IdempotencyPartitions {
     private static final int EXPIRY_MS = 60_000;
 
     private final TransactionPorts ports;
-    private final PartitionReader reader;
+    private final ClaimPorts claimPorts;
     private final int nodeId;
     private final LongSupplier retentionMs;
     private final KeyMemory memory;
@@ -44,12 +43,12 @@ public final class IdempotencyPartitions {
      */
     public IdempotencyPartitions(
             TransactionPorts ports,
-            PartitionReader reader,
+            ClaimPorts claimPorts,
             int nodeId,
             LongSupplier retentionMs,
             IndexSpace space) {
         this.ports = ports;
-        this.reader = reader;
+        this.claimPorts = claimPorts;
         this.nodeId = nodeId;
         this.retentionMs = retentionMs;
         this.memory = new KeyMemory(space);
@@ -91,9 +90,10 @@ public final class IdempotencyPartitions {
 
     private IdempotencyPartition open(Integer number) {
         var partition = new TopicPartition(IdempotencyTopic.NAME, number);
-        var log = new KeyLog(reader, ports.loop(), partition);
+        var log = new KeyLog(claimPorts.reader(), ports.loop(), partition);
         return new IdempotencyPartition(
                 ports,
+                claimPorts,
                 partition,
                 retentionMs,
                 log,

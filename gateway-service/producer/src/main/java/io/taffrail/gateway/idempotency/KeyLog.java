@@ -1,6 +1,7 @@
 package io.taffrail.gateway.idempotency;
 
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.LogFollower;
 import io.taffrail.gateway.clusterclient.PartitionReader;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the committed entries of one partition of idempotency keys. Owned by the loop. */
 final class KeyLog {
@@ -27,10 +29,14 @@ final class KeyLog {
     private final LogFollower log;
     private boolean isPositioned;
 
-    /** Receives the committed keys in their order. */
-    @FunctionalInterface
-    interface OnKey {
-        void accept(KeyHash key, long offset);
+    /** Receives the committed records in their order. */
+    interface Listener {
+        void onKey(KeyHash key, long offset);
+
+        /**
+         * @param claim null at its end
+         */
+        void onClaim(ProducerIdentity id, @Nullable Claim claim);
     }
 
     KeyLog(PartitionReader reader, Loop loop, TopicPartition partition) {
@@ -60,14 +66,14 @@ final class KeyLog {
      *
      * @param sinceMs older entries need not be read
      */
-    void readTo(long end, long sinceMs, OnKey onKey, Runnable onEnd) {
+    void readTo(long end, long sinceMs, Listener to, Runnable onEnd) {
         if (!isPositioned) {
             firstSince(
                     sinceMs,
                     first -> {
                         log.seek(first);
                         isPositioned = true;
-                        readTo(end, sinceMs, onKey, onEnd);
+                        readTo(end, sinceMs, to, onEnd);
                     });
             return;
         }
@@ -77,14 +83,16 @@ final class KeyLog {
                     public void onRecord(BatchReader record) {
                         KeyHash key = KeyEntry.key(record.key());
                         if (key != null) {
-                            onKey.accept(key, record.offset());
+                            to.onKey(key, record.offset());
+                        } else if (Claim.id(record.key()) instanceof ProducerIdentity id) {
+                            to.onClaim(id, Claim.read(id, record.value()));
                         }
                     }
 
                     @Override
                     public void onOutOfRange() {
                         isPositioned = false;
-                        readTo(end, sinceMs, onKey, onEnd);
+                        readTo(end, sinceMs, to, onEnd);
                     }
                 };
         log.readTo(end, listener, onEnd);

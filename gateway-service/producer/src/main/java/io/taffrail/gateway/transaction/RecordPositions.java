@@ -1,5 +1,6 @@
 package io.taffrail.gateway.transaction;
 
+import io.taffrail.gateway.clusterclient.PartitionWriter.Produced;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import java.nio.ByteBuffer;
@@ -37,6 +38,19 @@ public final class RecordPositions {
 
     public long timestampMs(int record) {
         return timestampsMs[record];
+    }
+
+    /** The positions in the log of records whose positions here are relative to their batch. */
+    public RecordPositions inBatchAt(Produced batch) {
+        var moved = new RecordPositions(count());
+        for (int i = 0; i < count(); i++) {
+            moved.set(
+                    i,
+                    partitions[i],
+                    batch.baseOffset() + offsets[i],
+                    batch.logAppendTimeMs() < 0 ? timestampsMs[i] : batch.logAppendTimeMs());
+        }
+        return moved;
     }
 
     /**

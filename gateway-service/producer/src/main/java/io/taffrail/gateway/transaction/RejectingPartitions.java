@@ -8,20 +8,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks partitions that reject writes for a reason that the metadata does not show, such as a full
- * disk. Each attempt aborts the other writes of its transaction, so attempts back off.
- * Deterministic, without I/O.
+ * Knows which partitions reject writes, also for a reason that the metadata does not show, such as
+ * a full disk. Each attempt costs a marker and aborts the other writes of its transaction, so
+ * attempts back off. Deterministic, without I/O.
  */
-final class RejectingPartitions {
+public final class RejectingPartitions {
 
     private static final long PAUSE_NS_MIN = 250 * TransactionPorts.NS_PER_MS;
     private static final long PAUSE_NS_MAX = 5_000 * TransactionPorts.NS_PER_MS;
 
+    private final TransactionPorts ports;
     private final Map<TopicPartition, Pause> pauses = new HashMap<>();
 
     private record Pause(Rejection why, long startNs, long lengthNs) {}
 
-    void onFailure(TransactionFailure failure, long nowNs) {
+    public RejectingPartitions(TransactionPorts ports) {
+        this.ports = ports;
+    }
+
+    public void onFailure(TransactionFailure failure) {
+        long nowNs = ports.clock().nanoTime();
         TopicPartition partition = failure.partition();
         if (partition == null || failure.why().reason() != ErrorCode.KAFKA_STORAGE_ERROR) {
             return;
@@ -32,9 +38,12 @@ final class RejectingPartitions {
         pauses.put(partition, new Pause(failure.why(), nowNs, lengthNs));
     }
 
-    /** The partition's last rejection, or null if a write may be attempted. */
-    @Nullable Rejection rejection(TopicPartition partition, long nowNs) {
+    /** Why the partition rejects writes, or null if a write may be attempted. */
+    public @Nullable Rejection rejection(TopicPartition partition) {
+        if (ports.isUnwritable().test(partition)) {
+            return TransactionFailure.ofUnwritable(partition).why();
+        }
         Pause pause = pauses.get(partition);
-        return pause == null || nowNs - pause.startNs() >= pause.lengthNs() ? null : pause.why();
+        return pause == null || ports.hasPassed(pause.startNs() + pause.lengthNs()) ? null : pause.why();
     }
 }

@@ -7,7 +7,7 @@ import io.taffrail.gateway.produce.NewRecord;
 public record TopicRecord(String topic, NewRecord record) {
 
     /** The destination. Valid once the record's partition is set. */
-    TopicPartition partition() {
+    public TopicPartition partition() {
         return new TopicPartition(topic, record.partition());
     }
 }

@@ -2,7 +2,6 @@ package io.taffrail.gateway.transaction;
 
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.transaction.TransactionFailure.Kind;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -41,7 +40,7 @@ public final class TransactionBatcher<W extends WaitingWrite> {
     private final List<Producer> producers;
     private final boolean isEager;
     private final WaitingWriteQueue<W> queue = new WaitingWriteQueue<>();
-    private final RejectingPartitions rejecting = new RejectingPartitions();
+    private final RejectingPartitions rejecting;
     private Rejection timeoutRejection = NOT_STARTED;
     private boolean isGathering;
     private boolean isWaiting;
@@ -83,6 +82,7 @@ public final class TransactionBatcher<W extends WaitingWrite> {
             TransactionPorts ports, List<String> ids, boolean isEager, CommitSteps<W> steps) {
         this.ports = ports;
         this.steps = steps;
+        this.rejecting = new RejectingPartitions(ports);
         this.isEager = isEager;
         this.producers = ids.stream().map(Producer::new).toList();
         if (isEager) {
@@ -95,7 +95,7 @@ public final class TransactionBatcher<W extends WaitingWrite> {
         if (isClosed) {
             steps.rejected(write, notCoordinator());
         } else if (queue.bytes() > ports.limits().waitingBytesMax()) {
-            steps.rejected(write, full());
+            steps.rejected(write, ports.limits().full(queue.bytes()));
         } else {
             queue.add(write);
             gather();
@@ -161,13 +161,8 @@ public final class TransactionBatcher<W extends WaitingWrite> {
         if (!steps.isNeeded(write)) {
             return false;
         }
-        long nowNs = ports.clock().nanoTime();
         for (TopicRecord record : write.write().records()) {
-            TopicPartition partition = record.partition();
-            Rejection why =
-                    ports.isUnwritable().test(partition)
-                            ? TransactionFailure.ofUnwritable(partition).why()
-                            : rejecting.rejection(partition, nowNs);
+            Rejection why = rejecting.rejection(record.partition());
             if (why != null) {
                 steps.rejected(write, why);
                 return false;
@@ -339,7 +334,7 @@ public final class TransactionBatcher<W extends WaitingWrite> {
                     if (cause.why().reason() == ErrorCode.INVALID_PRODUCER_ID_MAPPING) {
                         forgetIdleIdentities();
                     }
-                    rejecting.onFailure(cause, nowNs);
+                    rejecting.onFailure(cause);
                     queue.settle(group, cause)
                             .forEach(write -> steps.rejected(write, cause.of(write.write())));
                 }
@@ -347,16 +342,6 @@ public final class TransactionBatcher<W extends WaitingWrite> {
             }
             advance();
         }
-    }
-
-    private Rejection full() {
-        return new Rejection(
-                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
-                "the gateway is buffering "
-                        + queue.bytes()
-                        + " bytes of writes that are waiting for a transaction, and the limit is "
-                        + ports.limits().waitingBytesMax()
-                        + ": retry in a second");
     }
 
     private static Rejection notCoordinator() {

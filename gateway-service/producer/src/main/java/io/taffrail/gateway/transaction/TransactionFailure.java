@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param partition the partition that could not be written to, or null
  * @param committer the committer whose offsets could not be committed, or null
  */
-record TransactionFailure(
+public record TransactionFailure(
         Rejection why, @Nullable TopicPartition partition, @Nullable Committer committer) {
 
     /** What a rejection means for the transaction. */
@@ -31,7 +31,7 @@ record TransactionFailure(
     }
 
     /** A failure of the coordinator, or of the transaction as a whole. */
-    static TransactionFailure ofAll(Rejection why) {
+    public static TransactionFailure ofAll(Rejection why) {
         return new TransactionFailure(why, null, null);
     }
 
@@ -74,7 +74,7 @@ record TransactionFailure(
     }
 
     /** The rejection for one write, which identifies its rejected records. */
-    Rejection of(AtomicWrite write) {
+    public Rejection of(AtomicWrite write) {
         List<String> records = recordsOf(write);
         if (records.isEmpty() || write.records().size() == 1) {
             return why;

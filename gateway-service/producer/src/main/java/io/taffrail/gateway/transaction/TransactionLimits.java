@@ -1,5 +1,8 @@
 package io.taffrail.gateway.transaction;
 
+import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
+
 /**
  * The limits of transactions.
  *
@@ -17,5 +20,16 @@ public record TransactionLimits(long waitingBytesMax, int requestTimeoutMs, int 
      */
     int transactionTimeoutMs() {
         return 2 * requestTimeoutMs + GRACE_MS;
+    }
+
+    /** The error for a write that finds too many others waiting. */
+    public Rejection full(long waitingBytes) {
+        return new Rejection(
+                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
+                "the gateway is buffering "
+                        + waitingBytes
+                        + " bytes of transactions and writes with an idempotency key, and the limit is "
+                        + waitingBytesMax
+                        + ": retry in a second");
     }
 }

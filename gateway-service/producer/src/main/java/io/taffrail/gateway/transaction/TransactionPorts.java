@@ -39,7 +39,7 @@ public record TransactionPorts(
         return clock.nanoTime() + ms * NS_PER_MS;
     }
 
-    boolean hasPassed(long untilNs) {
+    public boolean hasPassed(long untilNs) {
         return clock.nanoTime() - untilNs >= 0;
     }
 }

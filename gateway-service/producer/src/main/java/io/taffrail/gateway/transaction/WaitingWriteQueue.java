@@ -11,7 +11,7 @@ import java.util.List;
  * write that may have caused a rejection is retried alone, so that the others do not fail with it.
  * Deterministic, without I/O.
  */
-final class WaitingWriteQueue<W extends WaitingWrite> {
+public final class WaitingWriteQueue<W extends WaitingWrite> {
 
     private static final int GROUP_WRITES_MAX = 512;
     private static final long GROUP_BYTES_MAX = 4 << 20;
@@ -21,12 +21,12 @@ final class WaitingWriteQueue<W extends WaitingWrite> {
     private final Deque<W> alone = new ArrayDeque<>();
     private long bytes;
 
-    void add(W write) {
+    public void add(W write) {
         together.add(write);
         bytes += write.weightBytes();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return together.isEmpty() && alone.isEmpty();
     }
 
@@ -38,12 +38,17 @@ final class WaitingWriteQueue<W extends WaitingWrite> {
         return alone.isEmpty() ? together.size() : Integer.MAX_VALUE;
     }
 
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 
     /** Removes and returns the writes for the next transaction: at least one. */
     List<W> next() {
+        return next(GROUP_BYTES_MAX);
+    }
+
+    /** As above, with at most that weight unless the first write exceeds it. */
+    public List<W> next(long bytesMax) {
         List<W> group = new ArrayList<>();
         if (!alone.isEmpty()) {
             group.add(alone.remove());
@@ -53,7 +58,7 @@ final class WaitingWriteQueue<W extends WaitingWrite> {
                     && group.size() < GROUP_WRITES_MAX
                     && !competes(together.element().write(), group)
                     && (group.isEmpty()
-                            || groupBytes + together.element().weightBytes() <= GROUP_BYTES_MAX)) {
+                            || groupBytes + together.element().weightBytes() <= bytesMax)) {
                 W write = together.remove();
                 groupBytes += write.weightBytes();
                 group.add(write);
@@ -74,7 +79,7 @@ final class WaitingWriteQueue<W extends WaitingWrite> {
      *
      * @return the rejected writes
      */
-    List<W> settle(List<W> group, TransactionFailure failure) {
+    public List<W> settle(List<W> group, TransactionFailure failure) {
         List<W> concerned =
                 group.stream().filter(write -> failure.concerns(write.write())).toList();
         // A failure that is unrelated to the writes is attributed to none of them.
@@ -105,7 +110,7 @@ final class WaitingWriteQueue<W extends WaitingWrite> {
     }
 
     /** Removes and returns the writes whose deadline has passed. */
-    List<W> expired(TransactionPorts ports) {
+    public List<W> expired(TransactionPorts ports) {
         List<W> expired = new ArrayList<>();
         for (Deque<W> queue : List.of(alone, together)) {
             // The queues are in arrival order, except for a few requeued writes.
@@ -118,7 +123,7 @@ final class WaitingWriteQueue<W extends WaitingWrite> {
         return expired;
     }
 
-    List<W> takeAll() {
+    public List<W> takeAll() {
         List<W> all = new ArrayList<>(alone);
         all.addAll(together);
         alone.clear();

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.MemoryTransactions.Committed;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.gateway.transaction.TopicRecord;
 import io.taffrail.gateway.transaction.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,9 +62,18 @@ class ExactlyOnceTest {
             }
             gateways.gateway(running.get(random.nextInt(running.size())))
                     .writes
-                    .write(Gateways.key(key, "x"), Gateways.order(key))
+                    .write(Gateways.key(key, "x"), write())
                     .thenAccept(response -> loop.execute(() -> take(present, response)));
             loop.schedule(PATIENCE_MS, () -> again(present));
+        }
+
+        /** Every third write has two topics, and so is a transaction. */
+        private AtomicWrite write() {
+            List<TopicRecord> records = new ArrayList<>(Gateways.order(key).records());
+            if (key.hashCode() % 3 == 0) {
+                records.add(new TopicRecord("copies", records.getFirst().record()));
+            }
+            return new AtomicWrite(records, Map.of());
         }
 
         private void take(int of, CallResult<Written> response) {
@@ -96,6 +107,7 @@ class ExactlyOnceTest {
     void eachRecordIsWrittenOnceAtTheReportedPosition(long seed) {
         var random = new Random(seed);
         try (var gateways = new Gateways(random, 0.1)) {
+            gateways.cluster.addTopic("copies", 1);
             if (seed % 5 != 0) {
                 gateways.addKeyPartitions();
             }

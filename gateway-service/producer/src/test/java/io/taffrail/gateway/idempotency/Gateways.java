@@ -5,6 +5,8 @@ import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.KeyedWrites;
 import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.clusterclient.MemoryTransactions;
+import io.taffrail.gateway.clusterclient.PartitionWriter.Produced;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.keys.IndexSpace;
@@ -18,13 +20,19 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
+import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.KeyHash;
+import io.taffrail.protocol.wire.AppendCondition;
+import io.taffrail.protocol.wire.AppendOutcome;
 import io.taffrail.protocol.wire.KeyedOutcome;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +42,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Gateways on one in-memory cluster, each with its own view of the metadata, in virtual time. */
 final class Gateways implements AutoCloseable {
@@ -50,6 +59,12 @@ final class Gateways implements AutoCloseable {
     long keyBytesMax = 1 << 20;
     IndexSpace.Store files;
     long fileBytesMax;
+
+    /** The partitions of the writes outside transactions, in order. */
+    final List<TopicPartition> written = new ArrayList<>();
+
+    /** If set, receives the batches for ORDERS that are still in the network. */
+    List<Runnable> held;
 
     private final Random random;
     private final VirtualTime.SteppedLoop wires = time.new SteppedLoop();
@@ -94,7 +109,12 @@ final class Gateways implements AutoCloseable {
             shards =
                     new IdempotencyPartitions(
                             ports,
-                            cluster,
+                            new ClaimPorts(
+                                    cluster,
+                                    Gateways.this::produce,
+                                    Gateways.this::appendIf,
+                                    () -> network.pass(() -> transactions.completed(cluster.newProducerId())),
+                                    this::image),
                             id,
                             () -> retentionMs,
                             new IndexSpace(keyBytesMax, files, fileBytesMax));
@@ -123,6 +143,41 @@ final class Gateways implements AutoCloseable {
         public CompletableFuture<Boolean> await(Predicate<MetadataImage> wanted, long timeoutMs) {
             throw new IllegalStateException("nothing here awaits");
         }
+    }
+
+    private CompletableFuture<CallResult<Produced>> produce(
+            TopicPartition partition, ByteBuffer batch, ProduceAcks acks, int timeoutMs) {
+        written.add(partition);
+        Supplier<CompletableFuture<CallResult<Produced>>> request =
+                () -> transactions.completed(cluster.produce(partition, batch, acks, timeoutMs));
+        if (held != null && partition.equals(ORDERS)) {
+            var response = new CompletableFuture<CallResult<Produced>>();
+            held.add(() -> request.get().thenAccept(response::complete));
+            return response;
+        }
+        return network.produce(partition, request);
+    }
+
+    private CompletableFuture<CallResult<AppendOutcome>> appendIf(
+            TopicPartition partition, ByteBuffer batch, AppendCondition condition, int timeoutMs) {
+        return unwritable.contains(partition.topic())
+                ? CompletableFuture.completedFuture(
+                        CallResult.failure(ErrorCode.LEADER_NOT_AVAILABLE, "no leader"))
+                : network.pass(() ->
+                        transactions.completed(
+                                cluster.appendIf(partition, batch, condition, timeoutMs)));
+    }
+
+    /** Makes every keyed write a transaction. */
+    void useLevelWithoutClaims() {
+        cluster.apply(
+                new FeatureLevelChanged(RulesLevels.FEATURE, (short) (RulesLevels.CLAIMED_KEYS - 1)));
+    }
+
+    void runFor(long ms) {
+        boolean[] isOver = {false};
+        wires.schedule(ms, () -> isOver[0] = true);
+        time.runUntil(() -> isOver[0]);
     }
 
     /** A request to a dead gateway fails after a few seconds. */

@@ -27,17 +27,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Idempotency keys without gateway failures or message loss. */
-@ParameterizedClass(name = "single node: {0}")
-@ValueSource(booleans = {false, true})
+@ParameterizedClass(name = "single node: {0}, in transactions: {1}")
+@CsvSource({"false, false", "false, true", "true, false", "true, true"})
 class IdempotentWritesTest {
 
     private final Gateways gateways = new Gateways(new Random(1), 0);
     private final int keyPartitions;
+    private final boolean isInTransactions;
 
-    IdempotentWritesTest(boolean isSingleNode) {
+    IdempotentWritesTest(boolean isSingleNode, boolean isInTransactions) {
+        if (isInTransactions) {
+            gateways.useLevelWithoutClaims();
+        }
+        this.isInTransactions = isInTransactions;
         keyPartitions = isSingleNode ? 1 : IdempotencyTopic.PARTITIONS;
         if (!isSingleNode) {
             gateways.addKeyPartitions();
@@ -145,7 +150,7 @@ class IdempotentWritesTest {
     void aRequestWaitsBrieflyForASlowOneAndThenGetsARetriableError() {
         Gateways.Gateway one = gateways.start(FIRST);
         written(write(one, "before", "x"));
-        gateways.network.slowDown(900);
+        gateways.network.slowDown(isInTransactions ? 900 : 1_300);
         var first = one.writes.write(key("a", "x"), order("a"));
 
         Rejection why = rejection(write(one, "a", "x"));
@@ -156,7 +161,7 @@ class IdempotentWritesTest {
     }
 
     @Test
-    void concurrentRequestsShareTransactions() {
+    void concurrentRequestsShareBatches() {
         Gateways.Gateway one = gateways.start(FIRST);
         written(write(one, "first", "x"));
         int before = gateways.cluster.batches(ORDERS).size();
@@ -373,6 +378,7 @@ class IdempotentWritesTest {
                     gateways.unwritable.add("bad");
                     return new CompletableFuture<>();
                 });
+        gateways.useLevelWithoutClaims();
         Gateways.Gateway one = gateways.start(FIRST);
         var stuck = writeToBad(one);
         gateways.time.runUntil(() -> !gateways.unwritable.isEmpty());
@@ -386,6 +392,7 @@ class IdempotentWritesTest {
 
     @Test
     void aPartitionThatFailsBeforeItsMarkerDoesNotBlockTheNextTransaction() {
+        gateways.useLevelWithoutClaims();
         Gateways.Gateway one = gateways.start(FIRST);
         for (int i = 0; i < 20; i++) {
             written(write(one, "before" + i, "x"));

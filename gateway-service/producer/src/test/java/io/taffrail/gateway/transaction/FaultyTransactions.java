@@ -86,7 +86,13 @@ public final class FaultyTransactions implements Transactions {
         faultiness = 0;
     }
 
-    private <T> CompletableFuture<CallResult<T>> pass(
+    /** A write outside a transaction, on the same network. */
+    public CompletableFuture<CallResult<Produced>> produce(
+            TopicPartition partition, Supplier<CompletableFuture<CallResult<Produced>>> request) {
+        return intercepted.getOrDefault(partition.topic(), () -> pass(request)).get();
+    }
+
+    public <T> CompletableFuture<CallResult<T>> pass(
             Supplier<CompletableFuture<CallResult<T>>> request) {
         var response = new CompletableFuture<CallResult<T>>();
         boolean isRejected = random.nextDouble() < faultiness / 3;
@@ -137,10 +143,7 @@ public final class FaultyTransactions implements Transactions {
                             CallResult.failure(
                                     ErrorCode.INVALID_PRODUCER_ID_MAPPING, "expired by the test")));
         }
-        if (intercepted.containsKey(partition.topic())) {
-            return intercepted.get(partition.topic()).get();
-        }
-        return pass(() -> cluster.produce(transactionalId, partition, batch, timeoutMs));
+        return produce(partition, () -> cluster.produce(transactionalId, partition, batch, timeoutMs));
     }
 
     @Override

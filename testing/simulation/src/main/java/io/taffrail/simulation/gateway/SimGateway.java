@@ -6,6 +6,7 @@ import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.kafka.LinkedCluster;
 import io.taffrail.gateway.clusterclient.kafka.WirePartitions;
+import io.taffrail.gateway.idempotency.ClaimPorts;
 import io.taffrail.gateway.idempotency.IdempotencyPartitions;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
 import io.taffrail.gateway.idempotency.api.KeyedWriteHandler;
@@ -91,7 +92,7 @@ final class SimGateway implements ClusterMetadata {
                         _ -> {});
         transactions = new TransactionPool(ports, id);
         var keyPartitions =
-                new IdempotencyPartitions(ports, client, id, () -> -1, IndexSpace.onHeap(1 << 20));
+                new IdempotencyPartitions(ports, new ClaimPorts(client, client, client, cluster.admin()::newProducerId, cluster::image), id, () -> -1, IndexSpace.onHeap(1 << 20));
         cluster.listen(keyPartitions::follow);
         node.incarnation()
                 .sockets()

@@ -43,6 +43,8 @@ class GatewaySimulationTest {
         "an invalid record fails its whole batch, kernel.fault.ErrorCode, isInvalidBatch, NOTHING",
         "an empty fetch means that there is no record, gateway.clusterclient.ReadCursor, isAtEnd, TRUE",
         "keys are forgotten in a restart, gateway.idempotency.IdempotencyPartition, load, NOTHING",
+        "the keys of an open claim are unused, gateway.idempotency.ForeignClaims, follow, NOTHING",
+        "a fence overlooks its batch, broker.storage.producer.ProducerStates, batchBefore, NOTHING",
         "a table responds before it has read the log, gateway.table.CompactedTopicTable, endOf, NOTHING",
         "a number overwrites the text with its bytes, gateway.filter.KeyBytes, isText, NOTHING",
         "a table with many keys is rejected, gateway.table.LatestRecords, grow, NOTHING",
