@@ -7,12 +7,14 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.access.ClientQuotas;
 import io.taffrail.protocol.access.QuotaEnforcer;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.server.AdditionalListener;
 import io.taffrail.protocol.server.ApiRouter;
 import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.ServerConfig;
+import io.taffrail.protocol.server.SharedListener;
 import io.taffrail.protocol.server.WireServer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,7 +42,8 @@ final class BrokerListeners implements KafkaListeners {
             Supplier<AccessRules> access,
             Clock clock,
             RequestObserver observer,
-            NodeSecurity security)
+            NodeSecurity security,
+            SharedListener shared)
             throws IOException {
         WireServer server =
                 WireServer.start(
@@ -58,6 +61,7 @@ final class BrokerListeners implements KafkaListeners {
             int boundPort = server.listen(additional.name(), additional.host(), additional.port());
             endpoints.add(additional.endpoint(boundPort));
         }
+        shared.offerPipes(server, new NodeAddress(config.advertisedHost(), port));
         return new BrokerListeners(server, List.copyOf(endpoints));
     }
 

@@ -33,6 +33,7 @@ import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.server.ApiRouter;
 import io.taffrail.protocol.server.RequestObserver;
+import io.taffrail.protocol.server.SharedListener;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -51,12 +52,14 @@ import org.slf4j.LoggerFactory;
  *
  * @param observer receives the requests of the listeners
  * @param security the settings for connections to other nodes and for client authentication
+ * @param listener the listener that the roles of this process share
  * @param store the object store of tiered topics, or null
  */
 public record MachineEnvironment(
         BrokerConfig config,
         RequestObserver observer,
         NodeSecurity security,
+        SharedListener listener,
         @Nullable StoreLocation store)
         implements BrokerEnvironment {
 
@@ -178,13 +181,14 @@ public record MachineEnvironment(
     public NodeClient newClient(Supplier<MetadataImage> images) {
         ClientConfig named = ClientConfig.named("broker-" + config.nodeId());
         return new NodeClient(
-                named, named::clientId, security, config.controllers()::contains, images);
+                named, named::clientId, security, config.controllers()::contains, images, listener);
     }
 
     @Override
     public KafkaListeners listen(
             ApiRouter router, ClientQuotas quotas, Supplier<AccessRules> access)
             throws IOException {
-        return BrokerListeners.open(config, router, quotas, access, clock(), observer, security);
+        return BrokerListeners.open(
+                config, router, quotas, access, clock(), observer, security, listener);
     }
 }

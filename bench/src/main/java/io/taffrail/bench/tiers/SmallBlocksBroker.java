@@ -64,14 +64,16 @@ public final class SmallBlocksBroker {
                         new GivenS3Options(null, null, null, null, null),
                         Purpose.TIERS,
                         System.getenv());
-        var machine = new MachineEnvironment(config, RequestObserver.NONE, security, store);
+        var listener = new SharedListener();
+        var machine =
+                new MachineEnvironment(config, RequestObserver.NONE, security, listener, store);
         var node =
                 new BrokerNode(
                         config,
                         withSmallBlocks(machine),
                         RequestObserver.NONE,
                         DiskObserver.NONE,
-                        new SharedListener(),
+                        listener,
                         security);
         node.start();
         node.ready().join();

@@ -59,7 +59,8 @@ public final class BrokerLifecycle implements SmartLifecycle {
         var started =
                 new BrokerNode(
                         resolved,
-                        new MachineEnvironment(resolved, metrics.requests(), opened, store),
+                        new MachineEnvironment(
+                                resolved, metrics.requests(), opened, listener, store),
                         metrics.requests(),
                         metrics,
                         listener,

@@ -93,7 +93,7 @@ final class ShareSessions {
     }
 
     private Object connection(Exchange exchange) {
-        Object connection = List.of(exchange.peer(), exchange.local());
+        Object connection = exchange.connection();
         if (connections.add(connection)) {
             exchange.onDisconnect(() -> onDisconnect(connection));
         }

@@ -50,7 +50,14 @@ public final class NodeClient implements AutoCloseable {
      * @param clientId supplies the client id of each request; called on event loops
      */
     public NodeClient(ClientConfig config, Supplier<String> clientId) {
-        this(config, new SocketTransport(config, clientId, _ -> PeerSecurity.NONE, _ -> List.of()));
+        this(
+                config,
+                new SocketTransport(
+                        config,
+                        clientId,
+                        _ -> PeerSecurity.NONE,
+                        _ -> List.of(),
+                        OwnListener.NONE));
     }
 
     /**
@@ -65,14 +72,16 @@ public final class NodeClient implements AutoCloseable {
             Supplier<String> clientId,
             NodeSecurity security,
             Predicate<NodeAddress> isController,
-            Supplier<MetadataImage> images) {
+            Supplier<MetadataImage> images,
+            OwnListener own) {
         this(
                 config,
                 new SocketTransport(
                         config,
                         clientId,
                         at(security, isController),
-                        address -> PeerIdentity.expectedAt(address, images.get())));
+                        address -> PeerIdentity.expectedAt(address, images.get()),
+                        own));
     }
 
     private static Function<NodeAddress, PeerSecurity> at(

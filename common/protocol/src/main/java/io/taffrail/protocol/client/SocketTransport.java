@@ -2,6 +2,7 @@ package io.taffrail.protocol.client;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -20,6 +21,7 @@ import io.taffrail.protocol.security.PeerSecurity;
 import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.Encryption;
 import io.taffrail.protocol.wire.NettyTransport;
+import io.taffrail.protocol.wire.PipeListener;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -30,13 +32,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.jspecify.annotations.Nullable;
 
-/** The transport over TCP, with one connection per address and lane. Thread-safe. */
+/**
+ * The transport with one connection per address and lane: over TCP, or through a pipe to the
+ * listener of this process. Thread-safe.
+ */
 final class SocketTransport implements Transport {
 
     static final String CLOSED = "is no longer contacted, because this node is shutting down";
@@ -48,10 +53,8 @@ final class SocketTransport implements Transport {
     private final Function<NodeAddress, List<Integer>> expectedIds;
     private final EventLoopGroup group;
 
-    /** Carries no records, so that heartbeats never wait for them. */
-    private final EventLoop controlLoop;
-
-    private final List<EventLoop> recordLoops;
+    private final OwnListener own;
+    private final List<EventLoop> loops;
     private final AtomicInteger loopsGiven = new AtomicInteger();
 
     /** Netty would resolve names on the event loop, which also carries the heartbeats. */
@@ -71,7 +74,9 @@ final class SocketTransport implements Transport {
             ClientConfig config,
             Supplier<String> clientId,
             Function<NodeAddress, PeerSecurity> security,
-            Function<NodeAddress, List<Integer>> expectedIds) {
+            Function<NodeAddress, List<Integer>> expectedIds,
+            OwnListener own) {
+        this.own = own;
         this.config = config;
         this.clientId = clientId;
         this.security = security;
@@ -83,8 +88,7 @@ final class SocketTransport implements Transport {
                                 .name(config.clientId() + "-lookup-", 0)
                                 .factory());
         this.group = NettyTransport.group(1 + config.ioThreads(), config.clientId() + "-io");
-        this.controlLoop = group.next();
-        this.recordLoops = Stream.generate(group::next).limit(config.ioThreads()).toList();
+        this.loops = Stream.generate(group::next).limit(1 + config.ioThreads()).toList();
     }
 
     @Override
@@ -95,8 +99,7 @@ final class SocketTransport implements Transport {
         var response = new CompletableFuture<ApiMessage>();
         // Requests are queued on the connection immediately, so that they keep their order while it
         // is being opened.
-        connections
-                .computeIfAbsent(new Key(request.address(), request.lane()), this::open)
+        connectionOf(new Key(request.address(), request.lane()))
                 .enqueue(
                         new PendingNodeRequest(
                                 ApiCatalog.get(request.message().apiKey()),
@@ -121,28 +124,38 @@ final class SocketTransport implements Transport {
 
     @Override
     public TimedExecutor eventLoop() {
-        return NettyTransport.timed(recordLoop(loopsGiven.getAndIncrement()));
+        return NettyTransport.timed(recordLoop(loopsGiven.getAndIncrement(), loops));
     }
 
-    /** The lanes of one purpose to one node get different loops, as far as there are enough. */
-    private EventLoop loopOf(Key key) {
+    /**
+     * The first loop carries no records, so that heartbeats never wait for them. The lanes of one
+     * purpose to one node get different loops, as far as there are enough.
+     */
+    private static EventLoop loopOf(Key key, List<EventLoop> among) {
         LanePurpose purpose = key.lane().purpose();
         return purpose.carriesRecords()
                 ? recordLoop(
-                        key.address().hashCode() + purpose.name().hashCode() + key.lane().index())
-                : controlLoop;
+                        key.address().hashCode() + purpose.name().hashCode() + key.lane().index(),
+                        among)
+                : among.getFirst();
     }
 
-    private EventLoop recordLoop(int number) {
-        return recordLoops.get(Math.floorMod(number, recordLoops.size()));
+    private static EventLoop recordLoop(int number, List<EventLoop> among) {
+        return among.get(1 + Math.floorMod(number, among.size() - 1));
     }
 
     private static NodeUnavailable closed(NodeAddress address) {
         return new NodeUnavailable("node " + address + " " + CLOSED, null);
     }
 
-    private NodeConnection open(Key key) {
-        EventLoop loop = loopOf(key);
+    /** Connects outside the map's lock, because a failure removes the connection at once. */
+    private NodeConnection connectionOf(Key key) {
+        NodeConnection existing = connections.get(key);
+        if (existing != null) {
+            return existing;
+        }
+        PipeListener pipes = own.pipesAt(key.address());
+        EventLoop loop = loopOf(key, pipes == null ? loops : pipes.loops());
         PeerSecurity peerSecurity = security.apply(key.address());
         var connection =
                 new NodeConnection(
@@ -153,11 +166,15 @@ final class SocketTransport implements Transport {
                         expectedIds.apply(key.address()),
                         loop,
                         closed -> connections.remove(key, closed));
-        Runnable connecting = () -> resolveAndConnect(key, connection, loop, peerSecurity);
-        if (NetUtil.createByteArrayFromIpAddressString(key.address().host()) == null) {
-            lookups.execute(connecting);
+        if (connections.putIfAbsent(key, connection) instanceof NodeConnection other) {
+            return other;
+        }
+        if (pipes != null) {
+            connect(key, connection, peerSecurity, handler -> pipes.connect(loop, handler));
+        } else if (NetUtil.createByteArrayFromIpAddressString(key.address().host()) == null) {
+            lookups.execute(() -> resolveAndConnect(key, connection, loop, peerSecurity));
         } else {
-            connecting.run();
+            resolveAndConnect(key, connection, loop, peerSecurity);
         }
         return connection;
     }
@@ -166,13 +183,13 @@ final class SocketTransport implements Transport {
             Key key, NodeConnection connection, EventLoop loop, PeerSecurity peerSecurity) {
         NodeAddress address = key.address();
         try {
+            var resolved =
+                    new InetSocketAddress(InetAddress.getByName(address.host()), address.port());
             connect(
-                    new InetSocketAddress(InetAddress.getByName(address.host()), address.port()),
-                    key.lane().purpose(),
+                    key,
                     connection,
-                    loop,
                     peerSecurity,
-                    peerSecurity.newSslHandler(address.host(), address.port()));
+                    handler -> openSocket(resolved, connection, loop, handler));
         } catch (UnknownHostException e) {
             connection.closeBecause(
                     "cannot be reached, because its host name does not resolve: check DNS and the node's advertised address",
@@ -182,47 +199,11 @@ final class SocketTransport implements Transport {
         }
     }
 
-    /**
-     * @param sslHandler null for plaintext
-     */
-    private void connect(
+    private void openSocket(
             InetSocketAddress address,
-            LanePurpose purpose,
             NodeConnection connection,
             EventLoop loop,
-            PeerSecurity peerSecurity,
-            @Nullable SslHandler sslHandler) {
-        var initializer =
-                new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        sockets.add(channel);
-                        if (sslHandler == null) {
-                            begin(channel, purpose, connection);
-                            return;
-                        }
-                        channel.pipeline().addLast(Encryption.handlers(sslHandler));
-                        sslHandler
-                                .handshakeFuture()
-                                .addListener(done -> {
-                                    if (done.isSuccess()) {
-                                        begin(channel, purpose, connection);
-                                    } else if (peerSecurity.isTransition()) {
-                                        connect(
-                                                address,
-                                                purpose,
-                                                connection,
-                                                loop,
-                                                peerSecurity,
-                                                null);
-                                    } else {
-                                        connection.closeBecause(
-                                                "failed the TLS handshake: " + done.cause(),
-                                                done.cause());
-                                    }
-                                });
-                    }
-                };
+            ChannelHandler initializer) {
         new Bootstrap()
                 .group(loop)
                 .channel(NettyTransport.channel())
@@ -235,6 +216,55 @@ final class SocketTransport implements Transport {
                         connection.closeBecause("cannot be reached", done.cause());
                     }
                 });
+    }
+
+    /**
+     * @param opener opens a socket or a pipe, and lets the handler initialize it
+     */
+    private void connect(
+            Key key,
+            NodeConnection connection,
+            PeerSecurity peerSecurity,
+            Consumer<ChannelHandler> opener) {
+        Consumer<Channel> begin = channel -> begin(channel, key.lane().purpose(), connection);
+        try {
+            SslHandler sslHandler =
+                    peerSecurity.newSslHandler(key.address().host(), key.address().port());
+            if (sslHandler == null) {
+                opener.accept(initializer(begin));
+                return;
+            }
+            Consumer<Channel> encrypt =
+                    channel -> {
+                        channel.pipeline().addLast(Encryption.handlers(sslHandler));
+                        sslHandler
+                                .handshakeFuture()
+                                .addListener(done -> {
+                                    if (done.isSuccess()) {
+                                        begin.accept(channel);
+                                    } else if (peerSecurity.isTransition()) {
+                                        connect(key, connection, PeerSecurity.NONE, opener);
+                                    } else {
+                                        connection.closeBecause(
+                                                "failed the TLS handshake: " + done.cause(),
+                                                done.cause());
+                                    }
+                                });
+                    };
+            opener.accept(initializer(encrypt));
+        } catch (RuntimeException e) {
+            connection.closeBecause("cannot be reached", e);
+        }
+    }
+
+    private ChannelHandler initializer(Consumer<Channel> setUp) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                sockets.add(channel);
+                setUp.accept(channel);
+            }
+        };
     }
 
     private void begin(Channel channel, LanePurpose purpose, NodeConnection connection) {

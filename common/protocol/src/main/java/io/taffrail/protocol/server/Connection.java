@@ -494,9 +494,4 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
     public InetSocketAddress peer() {
         return (InetSocketAddress) channel.remoteAddress();
     }
-
-    @Override
-    public InetSocketAddress local() {
-        return (InetSocketAddress) channel.localAddress();
-    }
 }

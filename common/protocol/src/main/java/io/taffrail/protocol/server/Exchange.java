@@ -217,11 +217,6 @@ public final class Exchange {
         return connection.peer();
     }
 
-    /** The address on this node that the client connected to. */
-    public InetSocketAddress local() {
-        return connection.local();
-    }
-
     /** The name of the listener that the client connected to (KIP-103). */
     public String listener() {
         return connection.listener();

@@ -36,12 +36,7 @@ public final class MemoryConnection implements RequestSource {
     /**
      * @param access the permissions of its clients
      */
-    public record Server(
-            ApiRouter router,
-            Loop loop,
-            Clock clock,
-            InetSocketAddress address,
-            Supplier<Access> access) {}
+    public record Server(ApiRouter router, Loop loop, Clock clock, Supplier<Access> access) {}
 
     /** The other end. Called on the server's loop. */
     public interface Client {
@@ -171,11 +166,6 @@ public final class MemoryConnection implements RequestSource {
     @Override
     public InetSocketAddress peer() {
         return peer;
-    }
-
-    @Override
-    public InetSocketAddress local() {
-        return server.address();
     }
 
     @Override

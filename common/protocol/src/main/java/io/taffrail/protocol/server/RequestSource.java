@@ -23,8 +23,6 @@ interface RequestSource extends ConnectionHandle {
 
     InetSocketAddress peer();
 
-    InetSocketAddress local();
-
     String listener();
 
     TimedExecutor executor();

@@ -2,6 +2,7 @@ package io.taffrail.protocol.server;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -13,9 +14,11 @@ import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.security.ListenerSecurity;
 import io.taffrail.protocol.wire.Encryption;
 import io.taffrail.protocol.wire.NettyTransport;
+import io.taffrail.protocol.wire.PipeListener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -27,6 +30,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +64,9 @@ public final class WireServer implements AutoCloseable {
     /** In the order in which they were opened. */
     private final List<Channel> listeners = new CopyOnWriteArrayList<>();
 
+    private final List<ChannelHandler> acceptors = new CopyOnWriteArrayList<>();
+
+    private volatile @Nullable EventLoopGroup pipeGroup;
     private boolean watchesPasswords;
     private volatile boolean closing;
     private volatile ToLongFunction<String> connectionWaitMs = address -> 0;
@@ -135,6 +142,7 @@ public final class WireServer implements AutoCloseable {
      */
     public int listen(String name, String host, int port) throws IOException {
         ListenerSecurity listenerSecurity = securityOf(name);
+        ChannelHandler acceptor = acceptor(name, listenerSecurity);
         var bootstrap =
                 new ServerBootstrap()
                         .group(group)
@@ -146,13 +154,7 @@ public final class WireServer implements AutoCloseable {
                         // Writes with acks=0 may still wait for memory when their client
                         // disconnects.
                         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                        .childHandler(
-                                new ChannelInitializer<Channel>() {
-                                    @Override
-                                    protected void initChannel(Channel channel) {
-                                        accept(channel, name, listenerSecurity);
-                                    }
-                                });
+                        .childHandler(acceptor);
         var binding = bootstrap.bind(new InetSocketAddress(host, port)).awaitUninterruptibly();
         if (!binding.isSuccess()) {
             close();
@@ -164,6 +166,7 @@ public final class WireServer implements AutoCloseable {
                     binding.cause());
         }
         listeners.add(binding.channel());
+        acceptors.add(acceptor);
         int boundPort = portOf(binding.channel());
         logExposure(name, host, boundPort, listenerSecurity);
         if (listenerSecurity.protocol().usesSasl() && !watchesPasswords) {
@@ -171,6 +174,32 @@ public final class WireServer implements AutoCloseable {
             closeRevoked(listenerSecurity, listenerSecurity.users());
         }
         return boundPort;
+    }
+
+    private ChannelHandler acceptor(String name, ListenerSecurity listenerSecurity) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                accept(channel, name, listenerSecurity);
+            }
+        };
+    }
+
+    /**
+     * Lets this process connect to the first listener through pipes. Call it at most once.
+     *
+     * @return null if that address does not lead directly to the listener
+     */
+    @Nullable PipeListener listenForPipes(NodeAddress advertised, int threads) {
+        InetSocketAddress address =
+                OwnAddress.resolve(
+                        advertised, (InetSocketAddress) listeners.getFirst().localAddress());
+        if (address == null) {
+            return null;
+        }
+        EventLoopGroup loops = NettyTransport.pipeGroup(threads, "kafka-pipes");
+        pipeGroup = loops;
+        return new PipeListener(address, loops, threads, acceptors.getFirst());
     }
 
     private void logExposure(
@@ -338,6 +367,13 @@ public final class WireServer implements AutoCloseable {
         closing = true;
         listeners.forEach(listener -> listener.close().awaitUninterruptibly());
         connections.close().awaitUninterruptibly();
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
+        stop(group);
+        if (pipeGroup instanceof EventLoopGroup loops) {
+            stop(loops);
+        }
+    }
+
+    private static void stop(EventLoopGroup loops) {
+        loops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

@@ -3,13 +3,16 @@ package io.taffrail.protocol.wire;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.local.LocalIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -18,11 +21,13 @@ import io.netty.util.concurrent.AbstractEventExecutor;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.kernel.runtime.WakeUps;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -31,15 +36,40 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class NettyTransport {
 
+    /** How long a stream of tasks can delay timers and sockets. Netty's default is a second. */
+    private static final long TASKS_MS_MAX = 5;
+
     private NettyTransport() {}
 
     public static EventLoopGroup group(int threads, String name) {
-        IoHandlerFactory handlers =
-                Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        return group(
+                threads,
+                name,
+                Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    }
+
+    /** For pipes. Its loops park, which is cheaper than polling sockets. */
+    public static EventLoopGroup pipeGroup(int threads, String name) {
+        return group(threads, name, LocalIoHandler.newFactory());
+    }
+
+    private static EventLoopGroup group(int threads, String name, IoHandlerFactory handlers) {
         var isStopRequested = new AtomicBoolean();
         var group =
                 new MultiThreadIoEventLoopGroup(
                         threads, new DefaultThreadFactory(name, true), handlers) {
+                    @Override
+                    protected IoEventLoop newChild(
+                            Executor executor, IoHandlerFactory factory, Object... unused) {
+                        return new SingleThreadIoEventLoop(
+                                this,
+                                executor,
+                                factory,
+                                Integer.MAX_VALUE,
+                                RejectedExecutionHandlers.reject(),
+                                TASKS_MS_MAX);
+                    }
+
                     @Override
                     public Future<?> shutdownGracefully(
                             long quietPeriod, long timeout, TimeUnit unit) {

@@ -89,7 +89,8 @@ class NodeClientTest {
                         ClientConfig.named("test"),
                         () -> "test",
                         _ -> PeerSecurity.NONE,
-                        _ -> List.of(1, 1001));
+                        _ -> List.of(1, 1001),
+                        OwnListener.NONE);
         try (WireServer server = server(describing);
                 var checking = new NodeClient(ClientConfig.named("test"), transport)) {
             var address = new NodeAddress("localhost", server.port());

@@ -7,6 +7,7 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.ClientConfig;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.client.OwnListener;
 import io.taffrail.protocol.security.Authority;
 import io.taffrail.protocol.security.NodeSecret;
 import io.taffrail.protocol.security.NodeSecurity;
@@ -128,7 +129,12 @@ abstract class SecuredListener {
     static NodeClient node(NodeSecurity security) {
         ClientConfig named = ClientConfig.named("broker-7");
         return new NodeClient(
-                named, named::clientId, security, address -> false, () -> MetadataImage.EMPTY);
+                named,
+                named::clientId,
+                security,
+                address -> false,
+                () -> MetadataImage.EMPTY,
+                OwnListener.NONE);
     }
 
     NodeAddress address() {

@@ -37,6 +37,7 @@ import io.taffrail.kernel.runtime.ThreadLoop;
 import io.taffrail.metrics.Build;
 import io.taffrail.metrics.RequestMeters;
 import io.taffrail.protocol.client.ControllerAddresses;
+import io.taffrail.protocol.client.OwnListener;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.security.NodeTrust;
 import io.taffrail.protocol.security.ServedCertificates;
@@ -80,8 +81,10 @@ public class GatewayConfiguration {
             GatewayProperties properties,
             NodeSecurity gatewaySecurity,
             NodeAccess access,
+            ObjectProvider<OwnListener> inThisProcess,
             MeterRegistry meters) {
-        var cluster = new LinkedCluster(properties.nodeId(), gatewaySecurity, access);
+        OwnListener own = inThisProcess.getIfAvailable(() -> OwnListener.NONE);
+        var cluster = new LinkedCluster(properties.nodeId(), gatewaySecurity, own, access);
         cluster.listen(access::follow);
         Build.register(meters, SERVICE, properties.nodeId());
         Gauge.builder("taffrail.metadata.applied.index", cluster, c -> c.image().appliedIndex())

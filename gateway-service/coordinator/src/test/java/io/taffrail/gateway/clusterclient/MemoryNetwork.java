@@ -64,13 +64,7 @@ final class MemoryNetwork {
     /** Several roles can share an address. The latest one that has an API serves it. */
     void listen(NodeAddress address, ApiRouter router) {
         Access access = AccessRules.NONE.of(Caller.anonymous("127.0.0.1"));
-        var server =
-                new MemoryConnection.Server(
-                        router,
-                        loops.newLoop(),
-                        loops,
-                        new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), address.port()),
-                        () -> access);
+        var server = new MemoryConnection.Server(router, loops.newLoop(), loops, () -> access);
         listeners.addFirst(
                 new Listener(
                         address,

@@ -20,7 +20,6 @@ import io.taffrail.protocol.server.ApiRouter;
 import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.server.MemoryConnection;
 import io.taffrail.protocol.wire.Api;
-import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -77,11 +76,7 @@ public final class SimTransport implements Transport {
         Access access = AccessRules.NONE.of(Caller.anonymous(address.host()));
         server =
                 new MemoryConnection.Server(
-                        router,
-                        loop,
-                        new SimClock(network.scheduler()),
-                        InetSocketAddress.createUnresolved(address.host(), address.port()),
-                        () -> access);
+                        router, loop, new SimClock(network.scheduler()), () -> access);
         network.listeners().put(address, this);
     }
 

@@ -28,6 +28,7 @@ import io.taffrail.protocol.api.TransactionPartitions;
 import io.taffrail.protocol.client.ClientConfig;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.client.OwnListener;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.link.LinkConfig;
 import io.taffrail.protocol.security.NodeSecurity;
@@ -81,7 +82,8 @@ public final class LinkedCluster implements ClusterMetadata, AuthorizedClients, 
      * @param security how it connects to the other nodes
      * @param rules the access rules in effect on this gateway
      */
-    public LinkedCluster(int nodeId, NodeSecurity security, Supplier<AccessRules> rules) {
+    public LinkedCluster(
+            int nodeId, NodeSecurity security, OwnListener own, Supplier<AccessRules> rules) {
         this(
                 nodeId,
                 cluster ->
@@ -91,7 +93,8 @@ public final class LinkedCluster implements ClusterMetadata, AuthorizedClients, 
                                 cluster::clientId,
                                 security,
                                 address -> cluster.controllers.contains(address),
-                                cluster::image),
+                                cluster::image,
+                                own),
                 rules,
                 Clock.system());
     }
