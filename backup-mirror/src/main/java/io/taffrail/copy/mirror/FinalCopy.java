@@ -154,14 +154,8 @@ final class FinalCopy implements AutoCloseable {
                 router.retry(
                         "copy the inbound endpoints",
                         () -> new InboundCopy(clusters, options, log).copy(false)));
-        problems.addAll(
-                clusters.source()
-                        .retry(
-                                "copy the idempotency keys",
-                                () ->
-                                        new KeyCopy(clusters, log)
-                                                .copy(this::awaitKeyedRecords, false))
-                        .problems());
+        var keys = new KeyCopy(clusters, log);
+        problems.addAll(clusters.source().retry("copy the idempotency keys", () -> copyKeys(keys)));
         return Obstacle.of(Obstacle.Kind.INCOMPLETE, problems);
     }
 
@@ -186,6 +180,14 @@ final class FinalCopy implements AutoCloseable {
                                 "copy the queues",
                                 () -> copy.copy(queues.readWhole(names)).orThrow())
                         .problems());
+    }
+
+    private List<String> copyKeys(KeyCopy keys) throws IOException {
+        List<String> problems = keys.copy(this::awaitKeyedRecords, false).problems();
+        if (problems.isEmpty()) {
+            keys.requireEndedClaims();
+        }
+        return problems;
     }
 
     /** A key can refer to any topic, so those that stay mirrored are brought up to date too. */

@@ -17,12 +17,14 @@ import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Appends the idempotency keys of a Taffrail source to the target's own. A key is copied only after
@@ -39,6 +41,20 @@ final class KeyCopy {
     private final Marks marks;
     private final Logs source;
     private final Logs target;
+    private final Map<String, Progress> progress = new HashMap<>();
+
+    /** A partition's mark stays at its oldest open claim, so that the next process finds it. */
+    private static final class Progress {
+        final OpenClaims claims = new OpenClaims();
+        long offset;
+
+        /** The end of the partition in this process's first round. */
+        long firstEndOffset = -1;
+
+        long mark() {
+            return Math.min(offset, claims.firstOffset());
+        }
+    }
 
     /** Waits for the records that the source has now. */
     @FunctionalInterface
@@ -68,9 +84,11 @@ final class KeyCopy {
             followRetention(image);
         }
         Map<PartitionRef, Long> ends = source.offsets(PartitionRef.allOf(topic), Logs.LATEST);
-        ends.entrySet().removeIf(each -> each.getValue() == marks.get(markOf(each.getKey())));
+        Set<String> names = ends.keySet().stream().map(KeyCopy::markOf).collect(Collectors.toSet());
+        progress.keySet().retainAll(names);
+        ends.entrySet().removeIf(each -> each.getValue() == progressOf(each.getKey()).offset);
         if (ends.isEmpty()) {
-            return round;
+            return beforeOpenClaims(round);
         }
         List<String> problems = records.await();
         if (isDryRun || !problems.isEmpty()) {
@@ -86,7 +104,33 @@ final class KeyCopy {
         for (var end : ends.entrySet()) {
             copy(end.getKey(), end.getValue(), partitions);
         }
-        return round;
+        return beforeOpenClaims(round);
+    }
+
+    /** Another process can be further. */
+    private Progress progressOf(PartitionRef partition) {
+        Progress known = progress.computeIfAbsent(markOf(partition), _ -> new Progress());
+        long mark = marks.get(markOf(partition));
+        known.offset = Math.max(known.offset, mark);
+        known.claims.removeBefore(mark);
+        return known;
+    }
+
+    private Round beforeOpenClaims(Round round) {
+        long upToMs = round.copiedUpToMs();
+        for (Progress each : progress.values()) {
+            upToMs = Math.min(upToMs, each.claims.firstTimeMs() - 1);
+        }
+        return new Round(upToMs, round.problems());
+    }
+
+    /** Fails until the requests that were in progress in the first round have their outcomes. */
+    void requireEndedClaims() throws IOException {
+        if (progress.values().stream()
+                .anyMatch(each -> each.claims.firstOffset() < each.firstEndOffset)) {
+            throw new IOException(
+                    "the source has not yet stored the outcome of a request with an idempotency key: check that its gateways run and that its partitions have leaders");
+        }
     }
 
     /** The target may have keys of its own, so its retention is only ever raised. */
@@ -117,10 +161,13 @@ final class KeyCopy {
 
     private void copy(PartitionRef from, long endOffset, List<PartitionRef> partitions)
             throws IOException {
-        long offset = marks.get(markOf(from));
+        Progress known = progressOf(from);
+        known.firstEndOffset = known.firstEndOffset < 0 ? endOffset : known.firstEndOffset;
+        long offset = known.offset;
         // Another mirror can be further, and a source that has lost records can be shorter.
         if (offset > endOffset && offset > source.highWatermark(from)) {
             offset = 0;
+            known.claims.removeBefore(Long.MAX_VALUE);
         }
         while (offset < endOffset) {
             Logs.Fetched fetched = source.fetch(from, offset, -1, FETCH_BYTES);
@@ -133,23 +180,28 @@ final class KeyCopy {
                 throw new IOException(
                         "a transaction is open at offset %d of %s".formatted(offset, from));
             }
-            append(chunk, endOffset, partitions);
+            append(chunk, endOffset, partitions, known.claims);
+            known.claims.removeBefore(fetched.startOffset());
             offset = next;
-            marks.put(markOf(from), offset);
+            known.offset = offset;
+            marks.put(markOf(from), known.mark());
         }
     }
 
     /**
      * The target can have another number of partitions, and finds a key by its last eight bytes.
      */
-    private void append(Chunk chunk, long endOffset, List<PartitionRef> partitions) {
+    private void append(
+            Chunk chunk, long endOffset, List<PartitionRef> partitions, OpenClaims claims) {
         Map<PartitionRef, BatchWriter> batches = new LinkedHashMap<>();
         Consumer<BatchReader> add =
                 record -> {
+                    if (record.offset() >= endOffset) {
+                        return;
+                    }
+                    claims.follow(record);
                     ByteBuffer key = record.key();
-                    if (key == null
-                            || key.remaining() != KEY_BYTES
-                            || record.offset() >= endOffset) {
+                    if (key == null || key.remaining() != KEY_BYTES) {
                         return;
                     }
                     PartitionRef to =

@@ -199,7 +199,9 @@ public final class ProducerStates {
     /** The batch that a {@link TransactionMarker#FENCE} comes too late for, or null. */
     public Verdict.@Nullable Duplicate batchBefore(BatchHeader fence) {
         ProducerEntry entry = entries.get(fence.producerId());
-        return entry == null || entry.batchCount() == 0 || entry.epoch() + 1 != fence.producerEpoch()
+        return entry == null
+                        || entry.batchCount() == 0
+                        || entry.epoch() + 1 != fence.producerEpoch()
                 ? null
                 : new Verdict.Duplicate(entry.firstOffsets()[0], entry.lastOffsets()[0]);
     }

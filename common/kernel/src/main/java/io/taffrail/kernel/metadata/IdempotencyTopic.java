@@ -9,17 +9,20 @@ public final class IdempotencyTopic {
 
     public static final String NAME = "__idempotency_keys";
 
-    /** The partitions in a cluster. Each has one transaction at a time, shared by its keys. */
+    /** The partitions in a cluster. Each has one write at a time, shared by its keys. */
     public static final int PARTITIONS = 4;
 
     /** How long a key is retained, unless the topic's {@code retention.ms} is changed. */
     public static final long RETENTION_MS = 24 * 3_600_000L;
 
+    /** The key of a claim is a producer's id and epoch. That of an entry has 16 bytes. */
+    public static final int CLAIM_KEY_BYTES = Long.BYTES + Short.BYTES;
+
     private IdempotencyTopic() {}
 
     /**
-     * The initial number of partitions. A single node gets one: fewer, larger transactions double
-     * its throughput, and no other gateway could share the work.
+     * The initial number of partitions. A single node gets one: fewer, larger writes raise its
+     * throughput, and no other gateway could share the work.
      */
     public static int partitionsFor(int replicationFactor) {
         return replicationFactor == 1 ? 1 : PARTITIONS;

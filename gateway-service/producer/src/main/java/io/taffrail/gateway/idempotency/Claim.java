@@ -7,6 +7,7 @@ import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
+import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.protocol.records.KeyHash;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -27,7 +28,6 @@ record Claim(
         long timeMs,
         List<KeyEntry> entries) {
 
-    private static final int ID_BYTES = Long.BYTES + Short.BYTES;
     private static final int VERSION = 0;
 
     /** The entries of the keys, once the batch is in its partition. */
@@ -63,7 +63,10 @@ record Claim(
     }
 
     private byte[] name() {
-        return ByteBuffer.allocate(ID_BYTES).putLong(id.id()).putShort(id.epoch()).array();
+        return ByteBuffer.allocate(IdempotencyTopic.CLAIM_KEY_BYTES)
+                .putLong(id.id())
+                .putShort(id.epoch())
+                .array();
     }
 
     private static void write(FieldWriter out, KeyHash hash) {
@@ -73,7 +76,7 @@ record Claim(
 
     /** The id in a record's key, or null for a record of another kind. */
     static @Nullable ProducerIdentity id(@Nullable ByteBuffer name) {
-        return name != null && name.remaining() == ID_BYTES
+        return name != null && name.remaining() == IdempotencyTopic.CLAIM_KEY_BYTES
                 ? new ProducerIdentity(name.getLong(0), name.getShort(Long.BYTES))
                 : null;
     }

@@ -24,9 +24,11 @@ import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.KeyedOutcome;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +62,9 @@ final class ClaimedWrites {
 
     /** Only partitions with requests. */
     private final Map<TopicPartition, Lane> lanes = new LinkedHashMap<>();
+
+    /** The claims whose tombstones are not in the log yet. */
+    private final Set<ProducerIdentity> open = new HashSet<>();
 
     private long producerId = -1;
     private int nextEpoch = EPOCH_MAX + 1;
@@ -117,19 +122,21 @@ final class ClaimedWrites {
     }
 
     boolean isOwn(ProducerIdentity claimId) {
-        return claimId.id() == producerId;
+        return open.contains(claimId);
     }
 
     void add(PendingWrite write) {
         long waitingBytes = 0;
         for (Lane each : lanes.values()) {
-            waitingBytes += each.queue.bytes() + (each.current == null ? 0 : each.current.batch.limit());
+            waitingBytes +=
+                    each.queue.bytes() + (each.current == null ? 0 : each.current.batch.limit());
         }
         if (waitingBytes > ports.limits().waitingBytesMax()) {
             owner.rejected(write, ports.limits().full(waitingBytes));
             return;
         }
-        Lane lane = lanes.computeIfAbsent(write.write().records().getFirst().partition(), Lane::new);
+        Lane lane =
+                lanes.computeIfAbsent(write.write().records().getFirst().partition(), Lane::new);
         lane.queue.add(write);
         lane.advanceWhenIdle();
         checkDeadlinesLater();
@@ -307,6 +314,7 @@ final class ClaimedWrites {
         }
 
         void claim() {
+            open.add(claim.id());
             log.begin(
                     claim,
                     offset -> owner.confirm(group, offset, this::onConfirmed),
@@ -352,7 +360,7 @@ final class ClaimedWrites {
 
         private void succeed(Produced at) {
             List<KeyEntry> entries = claim.entriesAt(at);
-            log.end(claim, entries, owner::onEntry, () -> {});
+            end(entries);
             for (int i = 0; i < group.size(); i++) {
                 PendingWrite write = group.get(i);
                 write.stored = entries.get(i);
@@ -364,7 +372,7 @@ final class ClaimedWrites {
 
         /** The batch is not in the log, and never will be. */
         private void fail(TransactionFailure failure) {
-            log.end(claim, List.of(), owner::onEntry, () -> {});
+            end(List.of());
             rejecting.onFailure(failure);
             List<PendingWrite> awaited = new ArrayList<>();
             for (PendingWrite write : group) {
@@ -378,6 +386,11 @@ final class ClaimedWrites {
                     .settle(awaited, failure)
                     .forEach(write -> owner.rejected(write, failure.of(write.write())));
             leave();
+        }
+
+        private void end(List<KeyEntry> entries) {
+            ProducerIdentity id = claim.id();
+            log.end(claim, entries, owner::onEntry, () -> open.remove(id));
         }
 
         private void leave() {

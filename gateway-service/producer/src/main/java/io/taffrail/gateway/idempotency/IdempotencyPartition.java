@@ -303,7 +303,8 @@ final class IdempotencyPartition
     }
 
     @Override
-    public void confirm(List<PendingWrite> group, PartitionRecords last, Consumer<Boolean> mayCommit) {
+    public void confirm(
+            List<PendingWrite> group, PartitionRecords last, Consumer<Boolean> mayCommit) {
         if (isClosed || !last.isContiguous()) {
             mayCommit.accept(false);
         } else if (last.firstOffset() == expectedOffset) {
@@ -392,7 +393,9 @@ final class IdempotencyPartition
 
     @Override
     public void committed(
-            List<PendingWrite> group, List<RecordPositions> places, @Nullable PartitionRecords last) {
+            List<PendingWrite> group,
+            List<RecordPositions> places,
+            @Nullable PartitionRecords last) {
         if (!isClosed) {
             Objects.requireNonNull(last)
                     .forEach((write, _, offset, _) -> table.put(group.get(write).key, offset));

@@ -68,7 +68,9 @@ final class KeyLogWriter {
         this.onAppended = onAppended;
     }
 
-    /** Why outcomes cannot be written at present, or null. Further claims would only add to them. */
+    /**
+     * Why outcomes cannot be written at present, or null. Further claims would only add to them.
+     */
     @Nullable Rejection failure() {
         return failure;
     }
@@ -95,7 +97,8 @@ final class KeyLogWriter {
             NewRecord record = entry.record(partition.partition(), nowMs);
             waiting.add(new Item(record, offset -> onEntry.accept(entry.key(), offset), null));
         }
-        waiting.add(new Item(claim.tombstone(partition.partition(), nowMs), _ -> onEnd.run(), null));
+        waiting.add(
+                new Item(claim.tombstone(partition.partition(), nowMs), _ -> onEnd.run(), null));
         sendAfter(LINGER_MS);
     }
 

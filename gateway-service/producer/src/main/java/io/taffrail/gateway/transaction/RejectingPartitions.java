@@ -44,6 +44,8 @@ public final class RejectingPartitions {
             return TransactionFailure.ofUnwritable(partition).why();
         }
         Pause pause = pauses.get(partition);
-        return pause == null || ports.hasPassed(pause.startNs() + pause.lengthNs()) ? null : pause.why();
+        return pause == null || ports.hasPassed(pause.startNs() + pause.lengthNs())
+                ? null
+                : pause.why();
     }
 }

@@ -42,7 +42,8 @@ class ClaimedWritesTest {
             gateways.assign(partition, FIRST);
         }
         owner = gateways.start(FIRST);
-        gateways.outcome(owner.writes.prepare().thenApply(_ -> CallResult.of(new Written(false, null))));
+        gateways.outcome(
+                owner.writes.prepare().thenApply(_ -> CallResult.of(new Written(false, null))));
     }
 
     @AfterEach

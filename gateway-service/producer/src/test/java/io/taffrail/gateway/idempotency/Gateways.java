@@ -113,7 +113,10 @@ final class Gateways implements AutoCloseable {
                                     cluster,
                                     Gateways.this::produce,
                                     Gateways.this::appendIf,
-                                    () -> network.pass(() -> transactions.completed(cluster.newProducerId())),
+                                    () ->
+                                            network.pass(() ->
+                                                    transactions.completed(
+                                                            cluster.newProducerId())),
                                     this::image),
                             id,
                             () -> retentionMs,
@@ -171,7 +174,8 @@ final class Gateways implements AutoCloseable {
     /** Makes every keyed write a transaction. */
     void useLevelWithoutClaims() {
         cluster.apply(
-                new FeatureLevelChanged(RulesLevels.FEATURE, (short) (RulesLevels.CLAIMED_KEYS - 1)));
+                new FeatureLevelChanged(
+                        RulesLevels.FEATURE, (short) (RulesLevels.CLAIMED_KEYS - 1)));
     }
 
     void runFor(long ms) {

@@ -143,7 +143,8 @@ public final class FaultyTransactions implements Transactions {
                             CallResult.failure(
                                     ErrorCode.INVALID_PRODUCER_ID_MAPPING, "expired by the test")));
         }
-        return produce(partition, () -> cluster.produce(transactionalId, partition, batch, timeoutMs));
+        return produce(
+                partition, () -> cluster.produce(transactionalId, partition, batch, timeoutMs));
     }
 
     @Override

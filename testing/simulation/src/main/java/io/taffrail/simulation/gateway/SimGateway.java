@@ -92,7 +92,17 @@ final class SimGateway implements ClusterMetadata {
                         _ -> {});
         transactions = new TransactionPool(ports, id);
         var keyPartitions =
-                new IdempotencyPartitions(ports, new ClaimPorts(client, client, client, cluster.admin()::newProducerId, cluster::image), id, () -> -1, IndexSpace.onHeap(1 << 20));
+                new IdempotencyPartitions(
+                        ports,
+                        new ClaimPorts(
+                                client,
+                                client,
+                                client,
+                                cluster.admin()::newProducerId,
+                                cluster::image),
+                        id,
+                        () -> -1,
+                        IndexSpace.onHeap(1 << 20));
         cluster.listen(keyPartitions::follow);
         node.incarnation()
                 .sockets()

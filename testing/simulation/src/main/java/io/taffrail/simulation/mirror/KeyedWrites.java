@@ -12,6 +12,7 @@ import io.taffrail.simulation.backup.Site;
 import io.taffrail.simulation.cluster.Violation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 final class KeyedWrites {
 
     static final String TOPIC = "keyed";
+
+    private static final long OUTCOME_MS = 5_000;
 
     private final Router router;
     private final Logs logs;
@@ -46,17 +49,46 @@ final class KeyedWrites {
     }
 
     void write() {
+        write(false);
+    }
+
+    /** Requires a healthy cluster. */
+    void writeWithClaim() {
+        write(true);
+    }
+
+    private void write(boolean isClaimed) {
         try {
             PartitionRef partition = partitionsOf(TOPIC).getFirst();
             logs.append(partition, batch(new byte[1]));
             long endOffset = logs.highWatermark(partition);
-            logs.appendCopy(
-                    partitionsOf(IdempotencyTopic.NAME).get((int) (endOffset % 3)),
-                    batch(ByteBuffer.allocate(16).putLong(Long.BYTES, endOffset).array()));
+            PartitionRef keys = partitionsOf(IdempotencyTopic.NAME).get((int) (endOffset % 3));
+            byte[] key = ByteBuffer.allocate(16).putLong(Long.BYTES, endOffset).array();
+            if (isClaimed) {
+                claim(keys, key);
+            } else {
+                logs.appendCopy(keys, batch(key));
+            }
             acknowledged.add(endOffset);
         } catch (CopyException unavailable) {
             // The request may or may not have been written.
         }
+    }
+
+    /** The key's entry comes seconds later, as after the failure of its gateway. */
+    private void claim(PartitionRef keys, byte[] key) {
+        byte[] id =
+                Arrays.copyOfRange(key, key.length - IdempotencyTopic.CLAIM_KEY_BYTES, key.length);
+        logs.appendCopy(keys, batch(id));
+        var outcome = new BatchWriter(Compression.NONE, Integer.MAX_VALUE);
+        outcome.append(source.clock.nowMs(), key, new byte[1], List.of());
+        outcome.append(source.clock.nowMs(), id, null, List.of());
+        source.start(() -> {
+            source.sleeper.sleep(OUTCOME_MS);
+            var successor = new Router(source.connect(), source.newRun(1_000));
+            successor.metadata();
+            new Logs(successor).appendCopy(keys, outcome.build());
+        });
     }
 
     private ByteBuffer batch(byte[] key) {

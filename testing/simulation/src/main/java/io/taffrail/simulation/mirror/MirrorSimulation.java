@@ -276,6 +276,7 @@ public final class MirrorSimulation {
 
     private void promote() {
         var isPromoted = new AtomicBoolean();
+        keyed.writeWithClaim();
         if (random.nextBoolean()) {
             source.start(() -> mirror(NEVER, isPromoted::get));
         }

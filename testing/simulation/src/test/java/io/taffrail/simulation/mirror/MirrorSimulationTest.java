@@ -62,6 +62,7 @@ class MirrorSimulationTest {
         "deleted records stay, copy.mirror.PositionCopy, moveStarts, NOTHING",
         "a promotion leaves out the queues, copy.mirror.FinalCopy, copyQueues, NOTHING",
         "a key is ahead of its record, copy.mirror.Copier, hasReached, TRUE",
+        "a promotion ignores open claims, copy.mirror.KeyCopy, requireEndedClaims, NOTHING",
         "a promotion ignores writers, copy.mirror.Promotion, requireIdle, NOTHING",
         "a promotion does not wait for the records, copy.mirror.FinalCopy, isComplete, TRUE",
     })
