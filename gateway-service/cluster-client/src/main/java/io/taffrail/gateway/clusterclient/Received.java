@@ -3,6 +3,7 @@ package io.taffrail.gateway.clusterclient;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
@@ -20,7 +21,18 @@ public record Received(List<Part> parts, long lockMs) {
     /**
      * @param batches contain the jobs' records, and possibly others
      */
-    public record Part(List<Job> jobs, Read.Records batches) {}
+    public record Part(List<Job> jobs, Read.Records batches) {
+
+        private Part with(List<Job> some) {
+            return new Part(
+                    some,
+                    new Read.Records(
+                            batches.partition(),
+                            batches.fetched(),
+                            some.getFirst().offset(),
+                            some.getLast().offset() + 1));
+        }
+    }
 
     @FunctionalInterface
     public interface Visitor {
@@ -37,6 +49,29 @@ public record Received(List<Part> parts, long lockMs) {
 
     public List<Job> jobs() {
         return parts.stream().flatMap(part -> part.jobs.stream()).toList();
+    }
+
+    /** Divides the jobs, in order, into at most that many shares of nearly equal size. */
+    public List<Received> split(int sharesMax) {
+        List<Received> shares = new ArrayList<>();
+        List<Part> share = new ArrayList<>();
+        int left = parts.stream().mapToInt(part -> part.jobs.size()).sum();
+        int missing = 0;
+        for (Part part : parts) {
+            for (int from = 0; from < part.jobs.size(); ) {
+                missing = missing > 0 ? missing : Math.ceilDiv(left, sharesMax - shares.size());
+                int count = Math.min(missing, part.jobs.size() - from);
+                share.add(part.with(part.jobs.subList(from, from + count)));
+                from += count;
+                left -= count;
+                missing -= count;
+                if (missing == 0) {
+                    shares.add(new Received(List.copyOf(share), lockMs));
+                    share.clear();
+                }
+            }
+        }
+        return shares;
     }
 
     public void forEach(Visitor visitor) throws CorruptBatchException {

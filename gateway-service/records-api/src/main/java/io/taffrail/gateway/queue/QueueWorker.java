@@ -26,7 +26,10 @@ import io.taffrail.protocol.wire.QueueResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +53,10 @@ public final class QueueWorker {
     public static final int JSON_BYTES = 1024 * 1024;
 
     private static final int FETCH_BYTES = 256 * 1024;
+
+    /** A fetch for more workers than this is no larger, because a delivery is not. */
+    private static final int SHARED_FETCHES_MAX = JSON_BYTES / FETCH_BYTES;
+
     private static final long RETRY_MS = 200;
     private static final long DISCONNECT_CHECK_MS = 1_000;
 
@@ -71,6 +78,21 @@ public final class QueueWorker {
          * @return false to return the records to the queue
          */
         boolean offer(JsonBytes records, List<Job> jobs, long lockMs) throws IOException;
+    }
+
+    /** What one worker wants of a fetch. */
+    record Demand(QueueWorker worker, Options options, Destination destination) {}
+
+    /** The limits that the deliveries of one fetch share. */
+    private static final class Budget {
+        final ReservedMemory heap;
+        final long lockedUntilMs;
+        int jsonBytes = JSON_BYTES;
+
+        Budget(ReservedMemory heap, long lockedUntilMs) {
+            this.heap = heap;
+            this.lockedUntilMs = lockedUntilMs;
+        }
     }
 
     private final QueueServices services;
@@ -135,6 +157,14 @@ public final class QueueWorker {
                 : services.metadata().topic(topic).flatMap(_ -> services.directory());
     }
 
+    String topic() {
+        return topic;
+    }
+
+    String group() {
+        return group;
+    }
+
     public QueueSession session() {
         return session;
     }
@@ -179,11 +209,26 @@ public final class QueueWorker {
     /** Locks and delivers the records that are available now, and returns their receipts. */
     public CallResult<List<String>> receive(int limit, Options options, Destination destination)
             throws IOException, InterruptedException {
-        List<Job> jobs = List.of();
-        List<String> undelivered = List.of();
+        return receive(limit, List.of(new Demand(this, options, destination))).getFirst();
+    }
+
+    /**
+     * As above, with one fetch in this worker's session, whose records are divided evenly.
+     *
+     * @param limit for each demand
+     * @param demands this worker's, and then those of other authorized workers with its lock time
+     * @return the results of the first demands. The others need another fetch
+     */
+    List<CallResult<List<String>>> receive(int limit, List<Demand> demands)
+            throws IOException, InterruptedException {
+        int count = demands.size();
+        Set<String> undelivered = new LinkedHashSet<>();
+        List<CallResult<List<String>>> results = new ArrayList<>();
+        int fetchBytes = Math.min(count, SHARED_FETCHES_MAX) * FETCH_BYTES;
         try (ReservedMemory heap =
-                        services.memory().reading().takeInProgress(FETCH_BYTES + JSON_BYTES);
+                        services.memory().reading().takeInProgress(fetchBytes + JSON_BYTES);
                 var large = new LargeBatchMemory().releasing(heap::close)) {
+            long lockMs = demands.getFirst().options().lockMs();
             var requestedMs = new AtomicLong();
             CallResult<Received> response =
                     receiveWithin(
@@ -191,43 +236,54 @@ public final class QueueWorker {
                             room -> {
                                 requestedMs.set(services.clock().nowMs());
                                 return queue().flatMap(_ ->
-                                        session.receive(
-                                                limit, FETCH_BYTES, options.lockMs(), room));
+                                        session.receive(count * limit, fetchBytes, lockMs, room));
                             },
                             receipts -> {
                                 var _ = settle(receipts, Action.RETURN, 0, null);
                             });
+            CallResult<List<String>> nothing = response.map(_ -> List.of());
             if (!(response instanceof CallResult.Success<Received>(Received received))) {
-                return response.map(_ -> List.of());
+                // Other errors can depend on the worker.
+                return Collections.nCopies(shouldRetry(nothing) ? count : 1, nothing);
             }
-            hasFoundQueue = true;
-            jobs = received.jobs();
-            var json = new JsonBytes(1024);
-            List<String> encoded =
-                    encode(
-                            received,
-                            options.encoding(),
-                            requestedMs.get() + received.lockMs(),
-                            json,
-                            heap);
-            undelivered = jobs.stream().map(Job::receipt).toList();
-            if (encoded.isEmpty()
-                    || !destination.offer(
-                            json, jobs.subList(0, encoded.size()), received.lockMs())) {
-                return CallResult.of(List.of());
+            demands.forEach(each -> each.worker().hasFoundQueue = true);
+            received.jobs().forEach(job -> undelivered.add(job.receipt()));
+            if (undelivered.isEmpty()) {
+                return Collections.nCopies(count, nothing);
             }
-            undelivered = undelivered.subList(encoded.size(), undelivered.size());
-            permission.recordRead(json.size());
-            return CallResult.of(encoded);
+            var budget = new Budget(heap, requestedMs.get() + received.lockMs());
+            for (Received share : received.split(count)) {
+                if (budget.jsonBytes > 0) {
+                    results.add(deliver(share, demands.get(results.size()), budget, undelivered));
+                }
+            }
+            return results;
+        } finally {
+            returnUndelivered(List.copyOf(undelivered), 0);
+        }
+    }
+
+    private CallResult<List<String>> deliver(
+            Received share, Demand to, Budget budget, Set<String> undelivered) throws IOException {
+        var json = new JsonBytes(1024);
+        List<String> encoded;
+        try {
+            encoded = encode(share, to.options().encoding(), json, budget);
         } catch (CorruptBatchException e) {
             // The locks of damaged records are left to expire, so that the delivery limit applies.
-            if (e.isCodecMissing()) {
-                undelivered = jobs.stream().map(Job::receipt).toList();
+            if (!e.isCodecMissing()) {
+                share.jobs().forEach(job -> undelivered.remove(job.receipt()));
             }
             return CallResult.failure(Read.corrupt(e));
-        } finally {
-            returnUndelivered(undelivered, 0);
         }
+        if (!to.destination()
+                .offer(json, share.jobs().subList(0, encoded.size()), share.lockMs())) {
+            return CallResult.of(List.of());
+        }
+        encoded.forEach(undelivered::remove);
+        budget.jsonBytes -= json.size();
+        to.worker().permission.recordRead(json.size());
+        return CallResult.of(encoded);
     }
 
     /**
@@ -247,18 +303,13 @@ public final class QueueWorker {
     }
 
     /** Encodes the first jobs, and returns their receipts. */
-    private List<String> encode(
-            Received received,
-            Encoding encoding,
-            long lockedUntilMs,
-            JsonBytes out,
-            ReservedMemory heap)
+    private List<String> encode(Received received, Encoding encoding, JsonBytes out, Budget budget)
             throws CorruptBatchException {
         List<String> receipts = new ArrayList<>();
         var time = new IsoTime();
         for (Received.Part part : received.parts()) {
             List<Job> left = part.jobs();
-            while (!left.isEmpty() && out.size() < JSON_BYTES) {
+            while (!left.isEmpty() && out.size() < budget.jsonBytes) {
                 Read.Records all = part.batches();
                 FetchedChunk chunk =
                         FetchedChunk.of(
@@ -268,7 +319,7 @@ public final class QueueWorker {
                                         left.getFirst().offset(),
                                         all.nextOffset()),
                                 services.schemas());
-                heap.adjust(Math.max(heap.bytes(), out.size() + chunk.heapBytes()));
+                budget.heap.adjust(Math.max(budget.heap.bytes(), out.size() + chunk.heapBytes()));
                 BitSet records = recordsOf(left, chunk);
                 var jobs = left.iterator();
                 chunk.encode(
@@ -282,7 +333,7 @@ public final class QueueWorker {
                             out.remove(out.size() - 2, 2);
                             out.ascii(",\"receipt\":").string(job.receipt());
                             out.ascii(",\"delivery_count\":").number(job.deliveryCount());
-                            time.write(out.ascii(",\"locked_until\":"), lockedUntilMs);
+                            time.write(out.ascii(",\"locked_until\":"), budget.lockedUntilMs);
                             out.ascii("},");
                         });
                 left = left.subList(records.cardinality(), left.size());
@@ -315,25 +366,25 @@ public final class QueueWorker {
 
     /** May be called from any thread. */
     public CompletableFuture<CallResult<List<QueueResult>>> settle(Settlement request) {
-        return queue().thenRequest(_ ->
-                settle(
-                        request.receipts(),
-                        request.kind().action,
-                        request.millis(),
-                        request.reason()));
+        return queue().thenRequest(_ -> settleUnchecked(request));
+    }
+
+    CompletableFuture<CallResult<List<QueueResult>>> settleUnchecked(Settlement request) {
+        return settle(
+                request.receipts(), request.kind().action, request.millis(), request.reason());
     }
 
     private CompletableFuture<CallResult<List<QueueResult>>> settle(
             List<String> receipts, Action action, long millis, @Nullable String reason) {
-        return unchecked
-                .settle(receipts, action, millis, reason)
-                .thenApply(response -> {
-                    if (response instanceof CallResult.Success<List<QueueResult>>(var results)
-                            && results.contains(QueueResult.DONE)) {
-                        hasFoundQueue = true;
-                    }
-                    return response;
-                });
+        return unchecked.settle(receipts, action, millis, reason).thenApply(this::onSettled);
+    }
+
+    CallResult<List<QueueResult>> onSettled(CallResult<List<QueueResult>> response) {
+        if (response instanceof CallResult.Success<List<QueueResult>>(var results)
+                && results.contains(QueueResult.DONE)) {
+            hasFoundQueue = true;
+        }
+        return response;
     }
 
     /** Releases records that did not reach the client, without increasing their delivery count. */

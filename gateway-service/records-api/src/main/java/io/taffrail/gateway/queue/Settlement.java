@@ -58,6 +58,11 @@ public record Settlement(Kind kind, List<String> receipts, long millis, @Nullabl
         }
     }
 
+    /** The same request for other records. */
+    Settlement of(List<String> others) {
+        return new Settlement(kind, others, millis, reason);
+    }
+
     /**
      * @param otherFields additional fields that the object may have
      * @throws IllegalArgumentException if a field is unknown, missing or invalid

@@ -11,10 +11,16 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -112,6 +119,49 @@ class SingleRecordsTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 10", "7, 10", "3, 200000"})
+    void concurrentWorkersGetEachJobOnce(int limit, int valueBytes) throws Exception {
+        String topic = "/topics/shared-" + limit;
+        int count = valueBytes > 1_000 ? 60 : RECORDS;
+        for (int i = 0; i < count; i++) {
+            call("POST", topic + "/records", i + " " + "x".repeat(valueBytes), 201);
+        }
+        Queue<Long> offsets = new ConcurrentLinkedQueue<>();
+        String receive = topic + "/queues/g-" + limit + "/receive?lock=5m&limit=" + limit;
+        Callable<Void> worker =
+                () -> {
+                    List<String> receipts = List.of();
+                    do {
+                        String ack =
+                                JsonMapper.shared().writeValueAsString(Map.of("ack", receipts));
+                        JsonNode response = call("POST", receive, ack, 200);
+                        assertThat(response.path("results").findValuesAsString("receipt"))
+                                .isEqualTo(receipts);
+                        assertThat(response.findValues("error")).isEmpty();
+                        JsonNode records = response.get("records");
+                        assertThat(records.size()).isLessThanOrEqualTo(limit);
+                        for (JsonNode job : records) {
+                            offsets.add(job.get("offset").asLong());
+                            assertThat(job.get("value").asString())
+                                    .startsWith(job.get("offset") + " ");
+                            assertThat(job.get("delivery_count").asInt()).isEqualTo(1);
+                        }
+                        receipts = records.findValuesAsString("receipt");
+                    } while (!receipts.isEmpty());
+                    return null;
+                };
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (var done : threads.invokeAll(Collections.nCopies(24, worker))) {
+                done.get();
+            }
+        }
+
+        assertThat(offsets)
+                .containsExactlyInAnyOrderElementsOf(LongStream.range(0, count).boxed().toList());
+    }
+
     private static String value(int number) {
         return "job "
                 + number
@@ -120,9 +170,14 @@ class SingleRecordsTest {
     }
 
     private static JsonNode call(String method, String path, int status) throws Exception {
+        return call(method, path, "", status);
+    }
+
+    private static JsonNode call(String method, String path, String body, int status)
+            throws Exception {
         var request =
                 HttpRequest.newBuilder(URI.create(node.httpUrl() + path))
-                        .method(method, BodyPublishers.noBody());
+                        .method(method, BodyPublishers.ofString(body));
         var response = client.send(request.build(), BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         return JsonMapper.shared().readTree(response.body());

@@ -22,6 +22,7 @@ import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.queue.Settlement;
+import io.taffrail.gateway.queue.SharedRequests;
 import io.taffrail.gateway.rest.connection.HttpStreams;
 import io.taffrail.gateway.rest.read.ReadEndpoint;
 import io.taffrail.gateway.rest.read.SubscribeQuery;
@@ -71,6 +72,7 @@ public final class QueueEndpoint {
     private final HttpStreams streams;
     private final WorkerSockets sockets;
     private final QueueAdministration administration;
+    private final SharedRequests shared;
 
     /** An interface, because the WebSocket package depends on this package. */
     @FunctionalInterface
@@ -86,6 +88,7 @@ public final class QueueEndpoint {
         this.streams = streams;
         this.sockets = sockets;
         this.administration = new QueueAdministration(services);
+        this.shared = new SharedRequests(services.memory());
     }
 
     public void addTo(RouteServlet servlet) {
@@ -166,7 +169,7 @@ public final class QueueEndpoint {
         if (!finished.isEmpty()) {
             var ack =
                     new Settlement(Settlement.Kind.ACK, finished, QueueCommand.GROUP_DEFAULT, null);
-            ack.appendResults(head, orProblem(worker.settle(ack).join())).ascii(",");
+            ack.appendResults(head, orProblem(shared.settle(worker, ack))).ascii(",");
         }
         head.ascii("\"records\":[");
         orProblem(call.caller().overQuota(QuotaKey.CONSUMER_BYTE_RATE));
@@ -196,18 +199,12 @@ public final class QueueEndpoint {
             CallResult<List<String>> result;
             long leftMs;
             try (HeldBytes held = services.memory().hold()) {
-                orProblem(held.reserve(QueueWorker.JSON_BYTES));
-                result =
-                        worker.receive(
-                                options.limit(),
-                                options,
-                                (records, _, _) -> {
-                                    if (waitMs > 0 && RequestConnection.isClosed()) {
-                                        return false;
-                                    }
-                                    held.append(records.array(), 0, records.size());
-                                    return true;
-                                });
+                result = shared.receive(worker, options, held);
+                List<String> locked = result.fold(receipts -> receipts, _ -> List.of());
+                if (!locked.isEmpty() && waitMs > 0 && RequestConnection.isClosed()) {
+                    worker.returnUndelivered(locked, 0);
+                    result = CallResult.of(List.of());
+                }
                 long allowedMs =
                         result instanceof CallResult.Success<?>
                                 ? waitMs
@@ -215,7 +212,9 @@ public final class QueueEndpoint {
                 leftMs = startMs + allowedMs - services.monotonicMs();
                 if (leftMs <= 0 || worker.isStopped() || !QueueWorker.shouldRetry(result)) {
                     List<String> receipts = orProblem(result);
-                    held.trim();
+                    if (receipts.isEmpty()) {
+                        held.truncate(0);
+                    }
                     try {
                         send(call, head, held);
                     } catch (IOException e) {
@@ -253,7 +252,7 @@ public final class QueueEndpoint {
                 Objects.requireNonNull(Settlement.Kind.of(path.segments().getLast()));
         Settlement settlement =
                 parse(bodies, call, text -> Settlement.parse(kind, fields(text), Set.of()));
-        List<QueueResult> results = orProblem(worker.settle(settlement).join());
+        List<QueueResult> results = orProblem(shared.settle(worker, settlement));
         orProblem(settlement.commonError(results));
         JsonBytes out =
                 settlement.appendResults(new JsonBytes(256).ascii("{"), results).ascii("}\n");
