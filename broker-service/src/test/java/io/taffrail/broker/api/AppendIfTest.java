@@ -164,6 +164,17 @@ class AppendIfTest {
     }
 
     @Test
+    void aClientCannotFenceAProducer() throws Exception {
+        ByteBuffer fence = TransactionMarker.FENCE.batch(7, (short) 1, 1_000);
+        byte[] batch = new byte[fence.remaining()];
+        fence.get(batch);
+
+        assertThat(ask(AppendCondition.nothingSince(0), batch).errorCode())
+                .isEqualTo(Errors.INVALID_TXN_STATE.code());
+        assertThat(write("a", NONE, 0)).isEqualTo(new Appended(0, -1));
+    }
+
+    @Test
     void aNonLeaderRejectsTheAppend() throws Exception {
         broker.elect(LoneBroker.OTHER);
         var condition = new AppendCondition(utf8("a"), NONE, 0, false);
