@@ -2,7 +2,6 @@ package io.taffrail.kernel.runtime;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -12,19 +11,7 @@ import java.util.function.Supplier;
 public interface Scheduler extends Executor {
 
     /** Runs each task on a virtual thread, so that a long one delays no network thread. */
-    Scheduler SYSTEM =
-            new Scheduler() {
-                @Override
-                public void execute(Runnable task) {
-                    Thread.ofVirtual().name("step").start(task);
-                }
-
-                @Override
-                public <T> CompletableFuture<T> completeAfter(
-                        long delayMs, CompletableFuture<T> future, T value) {
-                    return future.completeOnTimeout(value, delayMs, TimeUnit.MILLISECONDS);
-                }
-            };
+    Scheduler SYSTEM = new SystemScheduler();
 
     /** Completes the future with the value, unless it is complete by then, and returns it. */
     <T> CompletableFuture<T> completeAfter(long delayMs, CompletableFuture<T> future, T value);
