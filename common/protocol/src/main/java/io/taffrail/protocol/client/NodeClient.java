@@ -203,6 +203,11 @@ public final class NodeClient implements AutoCloseable {
         return transport.eventLoop();
     }
 
+    /** Like {@link #eventLoop()}, but the requests and responses of that lane need no hand-off. */
+    public TimedExecutor eventLoop(NodeAddress address, Lane lane) {
+        return transport.eventLoop(address, lane);
+    }
+
     /** Later requests fail immediately. */
     @Override
     public void close() {

@@ -37,6 +37,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transport with one connection per address and lane: over TCP, or through a pipe to the
@@ -127,11 +128,17 @@ final class SocketTransport implements Transport {
         return NettyTransport.timed(recordLoop(loopsGiven.getAndIncrement(), loops));
     }
 
+    @Override
+    public TimedExecutor eventLoop(NodeAddress address, Lane lane) {
+        return NettyTransport.timed(loopOf(new Key(address, lane), own.pipesAt(address)));
+    }
+
     /**
      * The first loop carries no records, so that heartbeats never wait for them. The lanes of one
      * purpose to one node get different loops, as far as there are enough.
      */
-    private static EventLoop loopOf(Key key, List<EventLoop> among) {
+    private EventLoop loopOf(Key key, @Nullable PipeListener pipes) {
+        List<EventLoop> among = pipes == null ? loops : pipes.loops();
         LanePurpose purpose = key.lane().purpose();
         return purpose.carriesRecords()
                 ? recordLoop(
@@ -155,7 +162,7 @@ final class SocketTransport implements Transport {
             return existing;
         }
         PipeListener pipes = own.pipesAt(key.address());
-        EventLoop loop = loopOf(key, pipes == null ? loops : pipes.loops());
+        EventLoop loop = loopOf(key, pipes);
         PeerSecurity peerSecurity = security.apply(key.address());
         var connection =
                 new NodeConnection(

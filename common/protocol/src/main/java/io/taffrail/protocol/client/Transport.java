@@ -19,6 +19,11 @@ public interface Transport extends AutoCloseable {
     /** One of the threads that complete the responses. Its tasks must not block. */
     TimedExecutor eventLoop();
 
+    /** The thread that is expected to complete the responses on that lane. */
+    default TimedExecutor eventLoop(NodeAddress address, Lane lane) {
+        return eventLoop();
+    }
+
     @Override
     void close();
 }

@@ -267,17 +267,19 @@ final class WireFetches {
 
     private final class Port implements LongPolls.Port {
         private final Broker broker;
-        private final TimedExecutor thread = client.eventLoop();
+        private final Lane lane;
+        private final TimedExecutor thread;
         private final LongPolls polls;
 
         Port(Broker broker) {
             this.broker = broker;
+            this.lane = LanePurpose.LONG_POLL.lane(broker.isolation().code());
+            this.thread = client.eventLoop(broker.address(), lane);
             this.polls = new LongPolls(this, broker.isolation(), clock);
         }
 
         @Override
         public CompletableFuture<CallResult<FetchResponseData>> send(FetchRequestData request) {
-            Lane lane = LanePurpose.LONG_POLL.lane(broker.isolation().code());
             return onThread(
                     WireFetches.this.send(
                             Duty.serves(broker.id()),
