@@ -266,6 +266,20 @@ final class CompactedTopicTable {
                         scheduler);
     }
 
+    /**
+     * The partitions as far as they have been read, without those that have a larger value. Empty
+     * until the table is loaded.
+     */
+    Map<TopicPartition, TablePart> preview(int valueBytesMax) {
+        var view = new TableView(Math.max(1, partitions.size()), keys, this::markUsed);
+        partitions.forEach((each, partition) -> {
+            if (isLoaded && !isEnded() && partition.valueBytesMax() <= valueBytesMax) {
+                view.add(each, partition, partition.position());
+            }
+        });
+        return view.parts();
+    }
+
     /** Whether the table has too many keys, or much of the log is still to be read. */
     CompletableFuture<Boolean> isUnavailable(long deadlineNs) {
         isUsed = true;

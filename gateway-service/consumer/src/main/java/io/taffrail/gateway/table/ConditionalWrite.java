@@ -53,7 +53,8 @@ public record ConditionalWrite(
 
     /** After a rejection, the record may or may not be stored. */
     public CompletableFuture<CallResult<Outcome>> run() {
-        return attempt(1, Map.of())
+        return reader.find(partitions, key)
+                .thenCompose(lookup -> lookup.thenRequest(found -> append(found, 1)))
                 .thenCompose(response ->
                         response.thenRequest(outcome ->
                                 outcome instanceof NotAllowed ? confirm() : done(outcome)));
@@ -72,7 +73,7 @@ public record ConditionalWrite(
             int attempt, Map<TopicPartition, Long> atLeast) {
         return attempt > ATTEMPTS_MAX
                 ? done(new Contended())
-                : reader.find(partitions, key, atLeast)
+                : reader.findAgain(partitions, key, atLeast)
                         .thenCompose(lookup -> lookup.thenRequest(found -> append(found, attempt)));
     }
 

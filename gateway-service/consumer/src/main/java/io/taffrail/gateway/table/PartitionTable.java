@@ -34,6 +34,7 @@ final class PartitionTable {
     private final List<Waiter> waiters = new ArrayList<>();
     private volatile long position;
     private volatile boolean isEnded;
+    private volatile int valueBytesMax;
     private boolean isComplete = true;
     private long sweptOffset;
 
@@ -85,6 +86,9 @@ final class PartitionTable {
             }
         }
         preserve(hash);
+        if (record.valueLength() > valueBytesMax) {
+            valueBytesMax = record.valueLength();
+        }
         boolean isTombstone = record.valueLength() < 0;
         if (isTombstone && !keepsTombstones) {
             index.removeRecord(hash);
@@ -182,6 +186,11 @@ final class PartitionTable {
 
     long position() {
         return position;
+    }
+
+    /** The largest value that was read so far. */
+    int valueBytesMax() {
+        return valueBytesMax;
     }
 
     synchronized int size() {

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -90,11 +91,23 @@ public final class TableReader implements StoredKeys {
             UUID topicId, TopicPartition partition, long offset, byte[] key, TablePart table) {}
 
     /**
+     * Needs one round trip if the key has not just changed. It may wait for the lock of the index,
+     * so a network thread must not call it.
+     *
      * @param partitions all partitions of the topic
+     */
+    public CompletableFuture<CallResult<KeyLookup>> find(
+            List<TopicPartition> partitions, TableKey key) {
+        return new Lookup(partitions, key, Map.of(), false).begin();
+    }
+
+    /**
+     * Like {@link #find}, for any thread, with two round trips.
+     *
      * @param atLeast offsets that the lookup must reach, even beyond the end offsets that the
      *     leaders report
      */
-    public CompletableFuture<CallResult<KeyLookup>> find(
+    CompletableFuture<CallResult<KeyLookup>> findAgain(
             List<TopicPartition> partitions, TableKey key, Map<TopicPartition, Long> atLeast) {
         return new Lookup(partitions, key, atLeast, false).attempt();
     }
@@ -109,7 +122,7 @@ public final class TableReader implements StoredKeys {
         var limited =
                 new TableReader(
                         tables, reader.withRoom(reservedBytes), schemas, scheduler, isolation);
-        return limited.new Lookup(partitions, key, Map.of(), true).attempt();
+        return limited.new Lookup(partitions, key, Map.of(), true).begin();
     }
 
     @Override
@@ -176,7 +189,7 @@ public final class TableReader implements StoredKeys {
             return CallResult.of(
                     Optional.of(new StoredKey(partition, location.offset(), known, null)));
         }
-        return readAll(List.of(location), (_, _) -> {})
+        return readAll(List.of(location), null, (_, _) -> {})
                 .join()
                 .map(List::getFirst)
                 .flatMap(found -> {
@@ -217,7 +230,31 @@ public final class TableReader implements StoredKeys {
             this.atLeast = atLeast;
         }
 
+        /** Reads the key's last known record while the end offsets are requested. */
+        CompletableFuture<CallResult<KeyLookup>> begin() {
+            UUID topicId = tables.topicId(topic);
+            var known = tables.preview(topic, isolation, EarlyRead.VALUE_BYTES_MAX);
+            List<Location> likely =
+                    topicId == null ? List.of() : locations(topicId, known, key.candidates());
+            return attempt(
+                    topicId,
+                    likely.isEmpty()
+                            ? null
+                            : EarlyRead.begin(
+                                    reader,
+                                    likely.getFirst().partition(),
+                                    likely.getFirst().offset()));
+        }
+
         CompletableFuture<CallResult<KeyLookup>> attempt() {
+            return attempt(tables.topicId(topic), null);
+        }
+
+        /**
+         * @param topicId the topic's id before anything was read
+         */
+        private CompletableFuture<CallResult<KeyLookup>> attempt(
+                @Nullable UUID topicId, @Nullable EarlyRead early) {
             latest = null;
             latestChunk = null;
             if (++attempts > ATTEMPTS_MAX) {
@@ -226,16 +263,15 @@ public final class TableReader implements StoredKeys {
                                 ErrorCode.LEADER_NOT_AVAILABLE,
                                 "the record is changing faster than it can be read: retry"));
             }
-            UUID topicId = tables.topicId(topic);
             return tables.upToDate(partitions, atLeast, isolation)
                     .thenCompose(opened ->
                             opened.thenRequest(
-                                    parts -> topicId == null ? attempt() : read(topicId, parts)));
+                                    parts -> topicId == null ? attempt() : read(topicId, parts, early)));
         }
 
         private CompletableFuture<CallResult<KeyLookup>> read(
-                UUID topicId, Map<TopicPartition, TablePart> parts) {
-            return readAll(locations(topicId, parts, key.candidates()), this::keepIfLatest)
+                UUID topicId, Map<TopicPartition, TablePart> parts, @Nullable EarlyRead early) {
+            return readAll(locations(topicId, parts, key.candidates()), early, this::keepIfLatest)
                     .thenCompose(response ->
                             response.fold(found -> onRead(topicId, parts, found), this::onFailure));
         }
@@ -306,28 +342,41 @@ public final class TableReader implements StoredKeys {
 
     /** Reads sequentially, because a key rarely has more than one location. */
     private CompletableFuture<CallResult<List<Found>>> readAll(
-            List<Location> locations, BiConsumer<TableRecord, FetchedChunk> onRecord) {
+            List<Location> locations, @Nullable EarlyRead early, BiConsumer<TableRecord, FetchedChunk> onRecord) {
         CompletableFuture<CallResult<List<Found>>> all =
                 CompletableFuture.completedFuture(CallResult.of(List.of()));
         for (Location location : locations) {
             all =
                     all.thenCompose(before ->
-                            before.thenRequest(found -> readNext(found, location, onRecord)));
+                            before.thenRequest(found -> readNext(found, location, early, onRecord)));
         }
         return all;
     }
 
     private CompletableFuture<CallResult<List<Found>>> readNext(
-            List<Found> before, Location location, BiConsumer<TableRecord, FetchedChunk> onRecord) {
+            List<Found> before,
+            Location location,
+            @Nullable EarlyRead early,
+            BiConsumer<TableRecord, FetchedChunk> onRecord) {
+        Function<Read, CallResult<List<Found>>> add =
+                read ->
+                        found(location, read, onRecord)
+                                .map(next ->
+                                        Stream.concat(before.stream(), Stream.of(next)).toList());
+        CompletableFuture<Read> fetched = fetch(location, early);
+        // This is already a step of the scheduler, unless the response is still to come.
+        return fetched.isDone() ? fetched.thenApply(add) : fetched.thenApplyAsync(add, scheduler);
+    }
+
+    private CompletableFuture<Read> fetch(Location location, @Nullable EarlyRead early) {
+        if (early != null && early.isAt(location.partition(), location.offset())) {
+            return early.result()
+                    .thenCompose(read ->
+                            read.map(CompletableFuture::completedFuture)
+                                    .orElseGet(() -> fetch(location, null)));
+        }
         return new ReadCursor(reader, location.partition(), location.offset())
-                .readStored(PartitionReader.ONE_RECORD, DOWNLOAD_MS)
-                .thenApplyAsync(
-                        read ->
-                                found(location, read, onRecord)
-                                        .map(next ->
-                                                Stream.concat(before.stream(), Stream.of(next))
-                                                        .toList()),
-                        scheduler);
+                .readStored(PartitionReader.ONE_RECORD, DOWNLOAD_MS);
     }
 
     private CallResult<Found> found(

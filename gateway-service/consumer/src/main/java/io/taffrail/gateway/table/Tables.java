@@ -127,6 +127,15 @@ public final class Tables implements TableSource, AutoCloseable {
                                 : CompletableFuture.completedFuture(response));
     }
 
+    /** See {@link CompactedTopicTable#preview}. It may lack acknowledged writes. */
+    Map<TopicPartition, TablePart> preview(String topic, Isolation isolation, int valueBytesMax) {
+        CompactedTopicTable table;
+        synchronized (tables) {
+            table = tables.get(new Name(topic, isolation));
+        }
+        return table == null ? Map.of() : table.preview(valueBytesMax);
+    }
+
     private long deadlineNs() {
         return clock.nanoTime() + 1_000_000L * WAIT_MS;
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.IndexSpace;
@@ -32,7 +33,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -319,6 +322,71 @@ class TablesTest {
         tables.tick();
 
         assertThat(tables.takenBytes()).isZero();
+    }
+
+    @Test
+    void aLookupReadsItsRecordWhileItRequestsTheEndOffsets() {
+        cluster.addTopic("prices", 1);
+        write(FIRST, "a", "1");
+        assertThat(latest(FIRST, "a")).isZero();
+        AtomicInteger reads = countRecordReads();
+        cluster.holdOffsets();
+
+        var lookup = find("a");
+        await().until(() -> reads.get() == 1);
+        assertThat(lookup).isNotDone();
+        cluster.releaseOffsets();
+
+        assertThat(lookup.join()).isZero();
+        assertThat(reads).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRecordThatWasReadEarlyDoesNotHideALaterWrite(boolean isDeleted) {
+        cluster.addTopic("prices", 1);
+        write(FIRST, "a", "1");
+        assertThat(latest(FIRST, "a")).isZero();
+        cluster.holdFetches();
+        write(FIRST, "a", isDeleted ? null : "2");
+
+        var lookup = find("a");
+        cluster.releaseFetches();
+
+        assertThat(lookup.join()).isEqualTo(isDeleted ? TablePart.NONE : 1);
+    }
+
+    @Test
+    void aLargeRecordIsReadOnlyOnce() {
+        cluster.addTopic("prices", 1);
+        write(FIRST, "a", "x".repeat(100_000));
+        assertThat(latest(FIRST, "a")).isZero();
+        AtomicInteger reads = countRecordReads();
+
+        assertThat(find("a").join()).isZero();
+        assertThat(reads).hasValue(1);
+    }
+
+    private AtomicInteger countRecordReads() {
+        var reads = new AtomicInteger();
+        var _ =
+                cluster.intercept(
+                        FetchRequestData.class,
+                        (request, onward) -> {
+                            if (request.maxBytes() == PartitionReader.ONE_RECORD) {
+                                reads.incrementAndGet();
+                            }
+                            return onward.get();
+                        });
+        return reads;
+    }
+
+    /** The offset of the key's latest record. */
+    private CompletableFuture<Long> find(String key) {
+        return new TableReader(tables, cluster, KnownSchemas.NONE, Scheduler.SYSTEM)
+                .find(List.of(FIRST), TableKey.of(List.of(utf8(key))))
+                .thenApply(found -> ((CallResult.Success<KeyLookup>) found).value().latest())
+                .thenApply(latest -> latest == null ? TablePart.NONE : latest.offset());
     }
 
     private String rejection(String topic) {

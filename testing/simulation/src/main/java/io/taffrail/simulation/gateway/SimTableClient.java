@@ -107,7 +107,7 @@ final class SimTableClient {
     }
 
     private CompletableFuture<CallResult<KeyLookup>> find(SimGateway gateway, String key) {
-        return gateway.tables.reader.find(partitions, keyOf(key), Map.of());
+        return gateway.tables.reader.find(partitions, keyOf(key));
     }
 
     private CompletableFuture<CallResult<Place>> write(SimGateway gateway, Operation operation) {

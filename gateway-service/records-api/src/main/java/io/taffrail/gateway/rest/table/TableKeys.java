@@ -20,7 +20,6 @@ import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.TableRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -76,7 +75,7 @@ record TableKeys(String text, byte[] plain, TableKey stored) {
 
     /** Looks up the records of the key that the path refers to. Blocks. */
     CallResult<KeyLookup> find(TableReader reader, List<TopicPartition> partitions) {
-        return reader.find(partitions, stored, Map.of()).join();
+        return reader.find(partitions, stored).join();
     }
 
     /** The key's other encodings and partitions, besides those of its latest record. Blocks. */
