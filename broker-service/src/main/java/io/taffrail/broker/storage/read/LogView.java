@@ -417,6 +417,9 @@ public final class LogView implements ReadableLog {
 
     private static long endByBytes(Segment segment, long size, long firstBatchEnd, long byteLimit)
             throws IOException {
+        if (firstBatchEnd > byteLimit) {
+            return firstBatchEnd;
+        }
         long end = firstBatchEnd;
         BatchScanner scanner = segment.scanFromByte(byteLimit, size);
         while (scanner.next()) {
