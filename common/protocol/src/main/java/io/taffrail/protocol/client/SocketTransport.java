@@ -2,6 +2,7 @@ package io.taffrail.protocol.client;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -177,7 +178,7 @@ final class SocketTransport implements Transport {
             return other;
         }
         if (pipes != null) {
-            connect(key, connection, peerSecurity, handler -> pipes.connect(loop, handler));
+            connect(key, connection, peerSecurity, handler -> pipes.connect(loop, handler, reportingFailure(connection)));
         } else if (NetUtil.createByteArrayFromIpAddressString(key.address().host()) == null) {
             lookups.execute(() -> resolveAndConnect(key, connection, loop, peerSecurity));
         } else {
@@ -218,11 +219,15 @@ final class SocketTransport implements Transport {
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, config.connectTimeoutMs())
                 .handler(initializer)
                 .connect(address)
-                .addListener(done -> {
-                    if (!done.isSuccess()) {
-                        connection.closeBecause("cannot be reached", done.cause());
-                    }
-                });
+                .addListener(reportingFailure(connection));
+    }
+
+    private static ChannelFutureListener reportingFailure(NodeConnection connection) {
+        return connected -> {
+            if (!connected.isSuccess()) {
+                connection.closeBecause("cannot be reached", connected.cause());
+            }
+        };
     }
 
     /**

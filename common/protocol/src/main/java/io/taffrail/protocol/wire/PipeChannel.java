@@ -116,7 +116,7 @@ final class PipeChannel extends AbstractChannel {
     @Override
     protected void doBeginRead() {
         isReadRequested = true;
-        if (!unread.isEmpty()) {
+        if (!unread.isEmpty() || !peer.isOpen) {
             deliverLater();
         }
     }

@@ -1,5 +1,6 @@
 package io.taffrail.protocol.wire;
 
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -51,14 +52,14 @@ public final class PipeListener {
      * @param client initializes the client's end
      * @throws RejectedExecutionException if the listener has closed
      */
-    public void connect(EventLoop loop, ChannelHandler client) {
+    public void connect(EventLoop loop, ChannelHandler client, ChannelFutureListener onDone) {
         loop.execute(() -> {
             var pipe = new PipeChannel(nextClientAddress(), address);
             pipe.pipeline().addLast(client);
             pipe.peer().pipeline().addLast(server);
             loop.register(pipe);
             loop.register(pipe.peer());
-            pipe.connect(address);
+            pipe.connect(address).addListener(onDone);
         });
     }
 
