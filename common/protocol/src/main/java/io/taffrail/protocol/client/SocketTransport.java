@@ -178,7 +178,11 @@ final class SocketTransport implements Transport {
             return other;
         }
         if (pipes != null) {
-            connect(key, connection, peerSecurity, handler -> pipes.connect(loop, handler, reportingFailure(connection)));
+            connect(
+                    key,
+                    connection,
+                    peerSecurity,
+                    handler -> pipes.connect(loop, handler, reportingFailure(connection)));
         } else if (NetUtil.createByteArrayFromIpAddressString(key.address().host()) == null) {
             lookups.execute(() -> resolveAndConnect(key, connection, loop, peerSecurity));
         } else {

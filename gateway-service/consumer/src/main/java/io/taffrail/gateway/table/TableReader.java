@@ -265,8 +265,8 @@ public final class TableReader implements StoredKeys {
             }
             return tables.upToDate(partitions, atLeast, isolation)
                     .thenCompose(opened ->
-                            opened.thenRequest(
-                                    parts -> topicId == null ? attempt() : read(topicId, parts, early)));
+                            opened.thenRequest(parts ->
+                                    topicId == null ? attempt() : read(topicId, parts, early)));
         }
 
         private CompletableFuture<CallResult<KeyLookup>> read(
@@ -342,13 +342,16 @@ public final class TableReader implements StoredKeys {
 
     /** Reads sequentially, because a key rarely has more than one location. */
     private CompletableFuture<CallResult<List<Found>>> readAll(
-            List<Location> locations, @Nullable EarlyRead early, BiConsumer<TableRecord, FetchedChunk> onRecord) {
+            List<Location> locations,
+            @Nullable EarlyRead early,
+            BiConsumer<TableRecord, FetchedChunk> onRecord) {
         CompletableFuture<CallResult<List<Found>>> all =
                 CompletableFuture.completedFuture(CallResult.of(List.of()));
         for (Location location : locations) {
             all =
                     all.thenCompose(before ->
-                            before.thenRequest(found -> readNext(found, location, early, onRecord)));
+                            before.thenRequest(
+                                    found -> readNext(found, location, early, onRecord)));
         }
         return all;
     }
