@@ -22,11 +22,15 @@ public final class Checkpoint {
     private Checkpoint() {}
 
     public static void write(Disk disk, Path path, List<String> lines) throws IOException {
+        replace(disk, path, encode(lines));
+    }
+
+    public static byte[] encode(List<String> lines) {
         var text = new StringBuilder(VERSION).append('\n').append(lines.size()).append('\n');
         for (String line : lines) {
             text.append(line).append('\n');
         }
-        replace(disk, path, text.toString().getBytes(StandardCharsets.UTF_8));
+        return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Replaces a file atomically and durably. */

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,10 +18,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three offsets for each partition of a directory, each in its own file with lines of {@code topic
- * partition offset}: the recovery point ({@code recovery-point-offset-checkpoint}), the log start
- * offset ({@code log-start-offset-checkpoint}) and the high watermark ({@code
- * replication-offset-checkpoint}). {@link CompactionCheckpoint} is written with them.
+ * Three offsets for each partition of a directory, each in an {@link OffsetCheckpoint}: the
+ * recovery point ({@code recovery-point-offset-checkpoint}), the log start offset ({@code
+ * log-start-offset-checkpoint}) and the high watermark ({@code replication-offset-checkpoint}).
+ * {@link CompactionCheckpoint} is written with them.
  *
  * <p>Crash safety: see {@link Checkpoint}. An outdated file is safe; recovery only reads more.
  */
@@ -32,11 +31,9 @@ final class DirectoryCheckpoints {
     private static final String LOG_STARTS = "log-start-offset-checkpoint";
     private static final String HIGH_WATERMARKS = "replication-offset-checkpoint";
 
-    private final Disk disk;
-    private final Path directory;
-    private final Map<PartitionName, Long> recoveryPoints = new ConcurrentHashMap<>();
-    private final Map<PartitionName, Long> logStarts = new ConcurrentHashMap<>();
-    private final Map<PartitionName, Long> highWatermarks = new ConcurrentHashMap<>();
+    private final OffsetCheckpoint recoveryPoints;
+    private final OffsetCheckpoint logStarts;
+    private final OffsetCheckpoint highWatermarks;
 
     private final CompactionCheckpoint compactions;
 
@@ -54,36 +51,15 @@ final class DirectoryCheckpoints {
     /** Whether the file has a higher recovery point than memory, because the disk was full. */
     private boolean hasUnwrittenTruncation;
 
-    private DirectoryCheckpoints(Disk disk, Path directory) {
-        this.disk = disk;
-        this.directory = directory;
+    private DirectoryCheckpoints(Disk disk, Path directory) throws IOException {
         this.compactions = CompactionCheckpoint.read(disk, directory);
+        this.recoveryPoints = OffsetCheckpoint.read(disk, directory.resolve(RECOVERY_POINTS));
+        this.logStarts = OffsetCheckpoint.read(disk, directory.resolve(LOG_STARTS));
+        this.highWatermarks = OffsetCheckpoint.read(disk, directory.resolve(HIGH_WATERMARKS));
     }
 
     static DirectoryCheckpoints read(Disk disk, Path directory) throws IOException {
-        var checkpoints = new DirectoryCheckpoints(disk, directory);
-        checkpoints.load(RECOVERY_POINTS, checkpoints.recoveryPoints);
-        checkpoints.load(LOG_STARTS, checkpoints.logStarts);
-        checkpoints.load(HIGH_WATERMARKS, checkpoints.highWatermarks);
-        return checkpoints;
-    }
-
-    private void load(String name, Map<PartitionName, Long> target) throws IOException {
-        Path file = directory.resolve(name);
-        for (String line : Checkpoint.read(disk, file)) {
-            String[] fields = line.split(" ", -1);
-            try {
-                var partition = new PartitionName(fields[0], Integer.parseInt(fields[1]));
-                target.put(partition, Long.parseLong(fields[2]));
-            } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-                throw new IOException(
-                        file
-                                + ": '"
-                                + line
-                                + "' is not 'topic partition offset'; delete the file to force a full scan of the logs",
-                        e);
-            }
-        }
+        return new DirectoryCheckpoints(disk, directory);
     }
 
     long recoveryPoint(PartitionName partition) {
@@ -137,7 +113,7 @@ final class DirectoryCheckpoints {
             hasUnwrittenTruncation = true;
         }
         if (hasUnwrittenTruncation) {
-            store(RECOVERY_POINTS, recoveryPoints);
+            recoveryPoints.write();
             hasUnwrittenTruncation = false;
         }
     }
@@ -146,7 +122,7 @@ final class DirectoryCheckpoints {
         compactions.lower(partition, offset);
     }
 
-    void noteHighWatermark(PartitionName partition, long offset) {
+    synchronized void noteHighWatermark(PartitionName partition, long offset) {
         if (offset >= 0) {
             highWatermarks.put(partition, offset);
         }
@@ -154,7 +130,7 @@ final class DirectoryCheckpoints {
 
     synchronized void forgetAll(Predicate<PartitionName> which) {
         Stream.of(recoveryPoints, logStarts, highWatermarks)
-                .flatMap(offsets -> offsets.keySet().stream())
+                .flatMap(offsets -> offsets.partitions().stream())
                 .filter(which)
                 .toList()
                 .forEach(this::forget);
@@ -186,39 +162,22 @@ final class DirectoryCheckpoints {
     }
 
     synchronized void forget(PartitionName partition) {
-        if (recoveryPoints.containsKey(partition)
-                || logStarts.containsKey(partition)
-                || highWatermarks.containsKey(partition)
-                || compactions.of(partition) != Compacted.NEVER) {
+        boolean isStored = recoveryPoints.remove(partition);
+        isStored |= logStarts.remove(partition);
+        isStored |= highWatermarks.remove(partition);
+        if (isStored || compactions.of(partition) != Compacted.NEVER) {
             forgotten.add(partition);
         }
         viewsBeforeTruncation.remove(partition);
-        recoveryPoints.remove(partition);
-        logStarts.remove(partition);
-        highWatermarks.remove(partition);
         compactions.forget(partition);
         opened.remove(partition);
     }
 
     synchronized void write() throws IOException {
-        store(RECOVERY_POINTS, recoveryPoints);
-        store(LOG_STARTS, logStarts);
-        store(HIGH_WATERMARKS, highWatermarks);
+        recoveryPoints.write();
+        logStarts.write();
+        highWatermarks.write();
         compactions.write();
         forgotten.clear();
-    }
-
-    private void store(String name, Map<PartitionName, Long> offsets) throws IOException {
-        List<String> lines =
-                offsets.entrySet().stream()
-                        .map(each ->
-                                each.getKey().topic()
-                                        + " "
-                                        + each.getKey().partition()
-                                        + " "
-                                        + each.getValue())
-                        .sorted()
-                        .toList();
-        Checkpoint.write(disk, directory.resolve(name), lines);
     }
 }
