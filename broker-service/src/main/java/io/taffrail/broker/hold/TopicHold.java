@@ -405,7 +405,9 @@ final class TopicHold {
     /** Runs on the partition's loop, where no queue can change before the deletion. */
     private void finish(
             Candidate candidate, Optional<WaitingLetter.Found> letter, long producerExpirationMs) {
-        held.put(candidate.id(), heldIn(candidate, letter));
+        // Gateways read the map every second, and most partitions hold nothing.
+        List<Held> found = heldIn(candidate, letter);
+        held.compute(candidate.id(), (_, _) -> found.isEmpty() ? null : found);
         Collection<HoldPosition> positions = candidate.positions.values();
         if (positions.stream().anyMatch(each -> !each.isKnown())) {
             located.remove(candidate.id());

@@ -53,6 +53,9 @@ public final class RepairWatch implements AutoCloseable {
     private String logged = "";
     private long nextGrowthNs;
 
+    /** The last image that had no growth to start. */
+    private MetadataImage grown = MetadataImage.EMPTY;
+
     public RepairWatch(
             int nodeId,
             ClusterMetadata metadata,
@@ -74,6 +77,7 @@ public final class RepairWatch implements AutoCloseable {
             boolean isSettled = due.equals(dueBefore);
             dueBefore = due;
             if (isSettled
+                    && (image != grown || !due.isEmpty())
                     && !image.gateways().isEmpty()
                     && image.gateways().getFirst().id() == nodeId
                     && Rebalances.mayPlan(image, due)) {
@@ -128,11 +132,13 @@ public final class RepairWatch implements AutoCloseable {
     /** It plans from the metadata alone, so any gateway continues an interrupted growth. */
     private void grow(MetadataImage image) {
         long nowNs = rebalances.clock().nanoTime();
+        if (nowNs - nextGrowthNs < 0) {
+            return;
+        }
         List<String> topics =
-                nowNs - nextGrowthNs < 0 || Rebalances.isInProgress(image)
-                        ? List.of()
-                        : DefaultReplicas.due(image);
+                Rebalances.isInProgress(image) ? List.of() : DefaultReplicas.due(image);
         if (topics.isEmpty()) {
+            grown = image;
             return;
         }
         RebalanceDraft draft =

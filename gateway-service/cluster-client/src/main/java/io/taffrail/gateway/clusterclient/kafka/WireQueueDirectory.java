@@ -9,9 +9,10 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.protocol.records.DeadLetter;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
@@ -38,26 +39,29 @@ record WireQueueDirectory(NodeRequests requests, QueueWatches watches, LeaderTur
 
     private CompletableFuture<CallResult<List<Listed>>> queuesOf(
             List<GroupAdmin.Listed> groups, Access user) {
-        CompletableFuture<CallResult<List<Listed>>> all =
-                CompletableFuture.completedFuture(CallResult.of(List.of()));
+        Map<String, CompletableFuture<CallResult<List<Listed>>>> responses = new LinkedHashMap<>();
         for (GroupAdmin.Listed group : groups) {
             if (!DeadLetter.isRedriveGroup(group.group())
                     && user.allows(Operation.DESCRIBE, ResourceKind.GROUP, group.group())) {
-                all = all.thenCombine(queuesOf(group, user), WireQueueDirectory::merged);
+                responses.put(group.group(), queuesOf(group, user));
             }
         }
-        return all;
+        return CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> merged(responses));
     }
 
     private static CallResult<List<Listed>> merged(
-            CallResult<List<Listed>> one, CallResult<List<Listed>> other) {
-        return one.flatMap(first ->
-                other.map(second ->
-                        Stream.concat(first.stream(), second.stream())
+            Map<String, CompletableFuture<CallResult<List<Listed>>>> responses) {
+        Map<String, CallResult<List<Listed>>> results = new LinkedHashMap<>();
+        responses.forEach((group, response) -> results.put(group, response.join()));
+        return CallResult.all(results)
+                .map(ofGroups ->
+                        ofGroups.values().stream()
+                                .flatMap(List::stream)
                                 .sorted(
                                         Comparator.comparing(Listed::topic)
                                                 .thenComparing(Listed::group))
-                                .toList()));
+                                .toList());
     }
 
     private CompletableFuture<CallResult<List<Listed>>> queuesOf(
