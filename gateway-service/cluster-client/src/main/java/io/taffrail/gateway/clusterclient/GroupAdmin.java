@@ -95,10 +95,12 @@ public interface GroupAdmin {
 
         /** The member that reads the partition, or null. */
         public @Nullable Member owner(TopicPartition partition) {
-            return members.stream()
-                    .filter(member -> member.assigned().contains(partition))
-                    .findFirst()
-                    .orElse(null);
+            for (Member member : members) {
+                if (member.assigned().contains(partition)) {
+                    return member;
+                }
+            }
+            return null;
         }
 
         /** Omits the assigned partitions of all other topics. */

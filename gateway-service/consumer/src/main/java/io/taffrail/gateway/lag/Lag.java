@@ -2,8 +2,6 @@ package io.taffrail.gateway.lag;
 
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.List;
-import java.util.Objects;
-import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,20 +55,22 @@ public record Lag(
      * @param isComplete false if a partition is missing because it is unavailable
      */
     public static @Nullable Double longest(List<Lag> lags, boolean isComplete, long nowMs) {
-        OptionalDouble known =
-                lags.stream()
-                        .map(lag -> lag.seconds(nowMs))
-                        .filter(Objects::nonNull)
-                        .mapToDouble(Double::doubleValue)
-                        .max();
-        if (known.orElse(0) > 0) {
-            return known.getAsDouble();
+        long oldestMs = nowMs;
+        boolean isMeasured = isComplete;
+        boolean hasCommit = false;
+        boolean hasRecords = false;
+        for (Lag lag : lags) {
+            if (lag.records() > 0 && lag.firstUnreadMs != null) {
+                oldestMs = Math.min(oldestMs, lag.firstUnreadMs);
+            }
+            isMeasured &= !lag.isUnmeasured();
+            hasCommit |= lag.committed != null;
+            hasRecords |= lag.records() > 0;
         }
-        boolean isCaughtUp =
-                isComplete
-                        && lags.stream().noneMatch(Lag::isUnmeasured)
-                        && (lags.stream().anyMatch(lag -> lag.committed != null)
-                                || lags.stream().allMatch(lag -> lag.records() == 0));
+        if (oldestMs < nowMs) {
+            return (nowMs - oldestMs) / 1000.0;
+        }
+        boolean isCaughtUp = isMeasured && (hasCommit || !hasRecords);
         return isCaughtUp ? 0.0 : null;
     }
 

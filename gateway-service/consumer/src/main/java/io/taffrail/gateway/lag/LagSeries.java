@@ -3,13 +3,13 @@ package io.taffrail.gateway.lag;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,10 +100,18 @@ public final class LagSeries {
     }
 
     private static long partitionCount(LocalGroup group, String topic) {
-        return Stream.concat(group.committed().keySet().stream(), group.assigned().stream())
-                .filter(partition -> partition.topic().equals(topic))
-                .distinct()
-                .count();
+        long count = 0;
+        for (TopicPartition each : group.committed().keySet()) {
+            if (each.topic().equals(topic)) {
+                count++;
+            }
+        }
+        for (TopicPartition each : group.assigned()) {
+            if (each.topic().equals(topic) && !group.committed().containsKey(each)) {
+                count++;
+            }
+        }
+        return count;
     }
 
     private void publishTaffrailSeries(

@@ -46,10 +46,9 @@ final class BackupFindings {
         }
         List<String> restoring = new ArrayList<>();
         NavigableMap<Long, List<String>> paused = new TreeMap<>();
-        for (ConfigResource resource : image.configuredResources()) {
-            Map<String, String> settings = image.configs(resource);
-            if (!settings.containsKey(BackupConfigs.RESTORED_FROM)
-                    || !isVisible.test(resource.name())) {
+        for (String topic : image.configuredNames(ConfigResource.Type.TOPIC)) {
+            Map<String, String> settings = image.configs(ConfigResource.topic(topic));
+            if (!settings.containsKey(BackupConfigs.RESTORED_FROM) || !isVisible.test(topic)) {
                 continue;
             }
             long untilMs =
@@ -57,9 +56,9 @@ final class BackupFindings {
                             settings.getOrDefault(BackupConfigs.RETENTION_PAUSED_UNTIL_MS, "0")
                                     .strip());
             if ("true".equals(settings.get(BackupConfigs.IN_PROGRESS))) {
-                restoring.add(resource.name());
+                restoring.add(topic);
             } else if (untilMs > nowMs) {
-                paused.computeIfAbsent(untilMs, _ -> new ArrayList<>()).add(resource.name());
+                paused.computeIfAbsent(untilMs, _ -> new ArrayList<>()).add(topic);
             }
         }
         if (!restoring.isEmpty()) {

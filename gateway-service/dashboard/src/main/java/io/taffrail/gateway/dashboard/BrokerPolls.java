@@ -8,6 +8,7 @@ import io.taffrail.gateway.dashboard.ClusterViews.Rates;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.TopicQueues;
@@ -50,8 +51,27 @@ final class BrokerPolls {
     private final Map<Integer, HeldRecordsResponse> held = new ConcurrentHashMap<>();
     private final Set<Integer> inFlight = ConcurrentHashMap.newKeySet();
 
-    // Summed again only when a sample has changed.
+    // Summed again only when a sample's topics have changed.
     private volatile TopicTotals totals = new TopicTotals(Map.of(), Map.of());
+
+    private volatile Features features = Features.of(MetadataImage.EMPTY);
+
+    /** What needs additional polls in an image. */
+    private record Features(MetadataImage image, boolean hasHold, boolean hasTieredTopic) {
+        static Features of(MetadataImage image) {
+            boolean hasHold = false;
+            boolean hasTieredTopic = false;
+            for (ConfigResource resource : image.configuredResources()) {
+                Map<String, String> settings = image.configs(resource);
+                hasHold |=
+                        TopicQueues.isOwn(resource)
+                                || settings.containsKey(TopicConfigs.RETENTION_GROUPS)
+                                || settings.containsKey(GroupConfigs.RETENTION_TOPICS);
+                hasTieredTopic |= TierConfigs.isSet(settings, TierConfigs.ENABLE);
+            }
+            return new Features(image, hasHold, hasTieredTopic);
+        }
+    }
 
     private record TopicTotals(Map<Integer, BrokerSample> of, Map<String, TopicSample> topics) {}
 
@@ -73,28 +93,19 @@ final class BrokerPolls {
         stats.keySet().retainAll(brokers);
         disks.keySet().retainAll(brokers);
         tiering.keySet().retainAll(brokers);
-        boolean hasHold =
-                image.configuredResources().stream()
-                        .anyMatch(each ->
-                                TopicQueues.isOwn(each)
-                                        || image.configs(each)
-                                                .containsKey(TopicConfigs.RETENTION_GROUPS)
-                                        || image.configs(each)
-                                                .containsKey(GroupConfigs.RETENTION_TOPICS));
-        held.keySet().retainAll(hasHold ? brokers : Set.of());
-        boolean hasTieredTopic =
-                image.configuredResources().stream()
-                        .anyMatch(
-                                each -> TierConfigs.isSet(image.configs(each), TierConfigs.ENABLE));
+        Features known = features;
+        Features used = known.image == image ? known : Features.of(image);
+        features = used;
+        held.keySet().retainAll(used.hasHold ? brokers : Set.of());
         for (int id : brokers) {
             if (inFlight.add(id)) {
-                if (hasTieredTopic || TierConfigs.hasStore(image, id)) {
+                if (used.hasTieredTopic || TierConfigs.hasStore(image, id)) {
                     pollTiering(id);
                 } else {
                     tiering.remove(id);
                 }
                 pollDisks(id);
-                if (hasHold) {
+                if (used.hasHold) {
                     pollHeld(id);
                 }
                 poll(id);
@@ -266,11 +277,14 @@ final class BrokerPolls {
         return known.topics;
     }
 
-    /** Compares by identity, which is cheaper than comparing the counters. */
+    /** Compares the topics by identity, which is cheaper than comparing their counters. */
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isSame(
             Map<Integer, BrokerSample> one, Map<Integer, BrokerSample> other) {
         return one.size() == other.size()
                 && one.entrySet().stream()
-                        .allMatch(entry -> other.get(entry.getKey()) == entry.getValue());
+                        .allMatch(entry ->
+                                other.get(entry.getKey()) instanceof BrokerSample sample
+                                        && sample.topics() == entry.getValue().topics());
     }
 }

@@ -78,6 +78,9 @@ record BrokerSample(
     private static Map<String, TopicSample> topics(
             Map<String, TopicSample> before, BrokerCounters now, long tookMs) {
         List<BrokerCounters.Topic> counted = now.topics();
+        if (counted == null && before.values().stream().noneMatch(TopicSample::isActive)) {
+            return before;
+        }
         Map<String, TopicSample> topics = new HashMap<>();
         if (counted == null) {
             before.forEach((name, sample) -> topics.put(name, sample.idle()));

@@ -5,7 +5,6 @@ import io.taffrail.gateway.alerts.Durations;
 import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
-import io.taffrail.gateway.lag.Lag;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +91,7 @@ record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
      */
     static boolean mayContinue(String type, GroupEntry group, LagThresholds thresholds) {
         Double seconds = group.seconds();
-        if (!group.isComplete() || group.lags().stream().anyMatch(Lag::isUnmeasured)) {
+        if (!group.isComplete() || !group.isTimed()) {
             return true;
         }
         boolean isBehind = seconds != null && seconds >= GroupFindings.LAG_S_MIN;

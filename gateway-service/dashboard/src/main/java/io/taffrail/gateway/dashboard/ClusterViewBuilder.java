@@ -161,7 +161,8 @@ record ClusterViewBuilder(
                 ClusterAlerts.lag(group.local(), thresholds).map(Finding::of).ifPresent(more::add));
         return new Diagnosis(
                 facts,
-                HealthReport.findings(facts, entries, more).stream()
+                HealthReport.findings(facts, groups == null ? List.of() : groups.findings(), more)
+                        .stream()
                         .filter(finding -> !isReplacedByThreshold(finding))
                         .toList());
     }

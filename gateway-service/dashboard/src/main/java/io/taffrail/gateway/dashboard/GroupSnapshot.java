@@ -26,16 +26,31 @@ import org.jspecify.annotations.Nullable;
  * All groups with their lags at one time. Immutable.
  *
  * @param groups by name
+ * @param findings the problems of the groups, by severity
  * @param worst the partitions with the highest lag, the highest first
  * @param worstOfTopic the highest lag in each topic that has one
  */
 record GroupSnapshot(
         Map<String, GroupEntry> groups,
+        List<Finding> findings,
         List<WorstLag> worst,
         Map<String, TopicLag> worstOfTopic,
         Moment at) {
 
     private static final int WORST_MAX = 10;
+
+    GroupSnapshot(
+            Map<String, GroupEntry> groups,
+            List<WorstLag> worst,
+            Map<String, TopicLag> worstOfTopic,
+            Moment at) {
+        this(
+                groups,
+                HealthReport.bySeverity(GroupFindings.of(groups.values()).stream()),
+                worst,
+                worstOfTopic,
+                at);
+    }
 
     /**
      * A group.
@@ -47,6 +62,9 @@ record GroupSnapshot(
      *     never seen any
      * @param rebalances null if its coordinator has recorded none
      * @param mirroredTopics those of its topics that are mirrored
+     * @param records the sum of the lags
+     * @param seconds the highest lag in seconds: 0 without a lag, null when unknown
+     * @param isTimed whether the log could be read at each committed offset
      */
     record GroupEntry(
             Listed listed,
@@ -57,10 +75,38 @@ record GroupSnapshot(
             @Nullable Moment emptySince,
             @Nullable GroupRebalances rebalances,
             Set<String> mirroredTopics,
-            Moment at) {
+            Moment at,
+            long records,
+            @Nullable Double seconds,
+            boolean isTimed) {
 
         /** A group without members for this long counts as abandoned. */
         private static final long ABANDONED_S = 3_600;
+
+        private GroupEntry(
+                Listed listed,
+                @Nullable Description description,
+                List<Lag> lags,
+                boolean isComplete,
+                Map<TopicPartition, PartitionRates> paces,
+                @Nullable Moment emptySince,
+                @Nullable GroupRebalances rebalances,
+                Set<String> mirroredTopics,
+                Moment at) {
+            this(
+                    listed,
+                    description,
+                    lags,
+                    isComplete,
+                    paces,
+                    emptySince,
+                    rebalances,
+                    mirroredTopics,
+                    at,
+                    lags.stream().mapToLong(Lag::records).sum(),
+                    Lag.longest(lags, isComplete, at.wallMs()),
+                    lags.stream().noneMatch(Lag::isUnmeasured));
+        }
 
         static GroupEntry of(
                 Listed listed,
@@ -145,8 +191,7 @@ record GroupSnapshot(
             if (members() > 0) {
                 return false;
             }
-            Double lagS = seconds();
-            return (lagS == null || lagS >= ABANDONED_S)
+            return (seconds == null || seconds >= ABANDONED_S)
                     && (emptySince == null || at.msSince(emptySince) >= ABANDONED_S * 1_000);
         }
 
@@ -210,15 +255,6 @@ record GroupSnapshot(
         boolean isMeasured() {
             return description != null;
         }
-
-        long records() {
-            return lags.stream().mapToLong(Lag::records).sum();
-        }
-
-        /** The highest lag in seconds: 0 without a lag, null when unknown. */
-        @Nullable Double seconds() {
-            return Lag.longest(lags, isComplete, at.wallMs());
-        }
     }
 
     private record GroupLag(
@@ -263,16 +299,17 @@ record GroupSnapshot(
                                         .thenComparing(
                                                 GroupLag::seconds,
                                                 Comparator.nullsLast(Comparator.reverseOrder()))
-                                        .thenComparing(one -> -one.lag().records()))
+                                        .thenComparingLong(one -> -one.lag().records()))
                         .toList();
         Map<String, TopicLag> ofTopic = new HashMap<>();
         for (GroupLag one : lagging) {
-            ofTopic.putIfAbsent(
+            ofTopic.computeIfAbsent(
                     one.lag().partition().topic(),
-                    new TopicLag(
-                            one.group().name(),
-                            Long.toString(one.lag().records()),
-                            Rounding.tenths(one.seconds())));
+                    _ ->
+                            new TopicLag(
+                                    one.group().name(),
+                                    Long.toString(one.lag().records()),
+                                    Rounding.tenths(one.seconds())));
         }
         List<WorstLag> worst = lagging.stream().limit(WORST_MAX).map(GroupSnapshot::worst).toList();
         return new GroupSnapshot(groups, worst, ofTopic, now);

@@ -25,11 +25,13 @@ final class HealthReport {
     private HealthReport() {}
 
     /** All problems, the most severe first. */
-    static List<Finding> findings(
-            Facts facts, Collection<GroupEntry> groups, List<Finding> transactions) {
-        return Stream.of(ClusterFindings.of(facts), GroupFindings.of(groups), transactions)
-                .flatMap(List::stream)
-                .sorted(
+    static List<Finding> findings(Facts facts, List<Finding> ofGroups, List<Finding> others) {
+        return bySeverity(
+                Stream.of(ClusterFindings.of(facts), ofGroups, others).flatMap(List::stream));
+    }
+
+    static List<Finding> bySeverity(Stream<Finding> findings) {
+        return findings.sorted(
                         Comparator.comparing(Finding::impact)
                                 .thenComparing(finding -> finding.problem().what()))
                 .toList();

@@ -2,6 +2,7 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.kernel.runtime.Moment;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,7 +26,7 @@ final class ProblemTimes {
     void update(Collection<String> keys, Moment now) {
         Moment first = Objects.requireNonNullElse(began, now);
         began = first;
-        since.keySet().retainAll(keys);
+        since.keySet().retainAll(new HashSet<>(keys));
         boolean isLearning = now.msSince(first) < LEARNING_MS;
         keys.forEach(key -> since.putIfAbsent(key, isLearning ? UNKNOWN : now.wallMs()));
     }

@@ -22,11 +22,9 @@ final class ScheduleFindings {
      */
     static List<Finding> of(MetadataImage image, Predicate<String> isVisible) {
         List<Finding> found = new ArrayList<>();
-        for (ConfigResource resource : image.configuredResources()) {
-            String topic = ScheduleTopics.targetOf(resource.name());
-            if (resource.type() == ConfigResource.Type.TOPIC
-                    && ScheduleTopics.is(image, resource.name())
-                    && isVisible.test(topic)) {
+        for (String name : image.configuredNames(ConfigResource.Type.TOPIC)) {
+            String topic = ScheduleTopics.targetOf(name);
+            if (ScheduleTopics.is(image, name) && isVisible.test(topic)) {
                 ScheduleConfigs.flags(image, topic)
                         .forEach(flag ->
                                 found.add(

@@ -3,7 +3,6 @@ package io.taffrail.gateway.dashboard;
 import io.taffrail.gateway.dashboard.ClusterViews.Rates;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.series.TimeSeriesStore;
-import io.taffrail.gateway.lag.Lag;
 import io.taffrail.kernel.runtime.Moment;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -86,9 +85,7 @@ final class SeriesRecorder {
         for (GroupEntry group : snapshot.groups().values()) {
             // The groups beyond the limit are never measured, and must not blank the chart.
             isKnown &=
-                    seen++ >= GroupSnapshots.GROUPS_MAX
-                            || (group.isComplete()
-                                    && group.lags().stream().noneMatch(Lag::isUnmeasured));
+                    seen++ >= GroupSnapshots.GROUPS_MAX || (group.isComplete() && group.isTimed());
             if (group.isComplete()) {
                 Double seconds = group.seconds();
                 boolean isActive = group.members() > 0 || group.records() > 0;

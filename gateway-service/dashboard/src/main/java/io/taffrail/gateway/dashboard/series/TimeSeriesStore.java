@@ -28,6 +28,9 @@ public final class TimeSeriesStore {
     private long nowMs = -1;
     private long knownMs = -1;
 
+    /** No series was last active before this time. */
+    private long quietestMs;
+
     /**
      * Time series.
      *
@@ -42,6 +45,7 @@ public final class TimeSeriesStore {
         if (timeMs < nowMs) {
             series.values().forEach(each -> each.truncate(timeMs));
             knownMs = Math.min(knownMs, timeMs);
+            quietestMs = Math.min(quietestMs, timeMs);
         }
         nowMs = timeMs;
     }
@@ -83,11 +87,15 @@ public final class TimeSeriesStore {
         if (series.size() < SERIES_MAX) {
             return true;
         }
+        if (nowMs - quietestMs <= BUSY_MS) {
+            return false;
+        }
         var quietest =
                 series.entrySet().stream()
                         .min(Comparator.comparingLong(entry -> entry.getValue().activeMs()))
                         .orElseThrow();
-        boolean isQuiet = nowMs - quietest.getValue().activeMs() > BUSY_MS;
+        quietestMs = quietest.getValue().activeMs();
+        boolean isQuiet = nowMs - quietestMs > BUSY_MS;
         if (isQuiet) {
             series.remove(quietest.getKey());
         }
