@@ -6,6 +6,7 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.TopicTraffic;
+import io.taffrail.broker.partition.Traffic;
 import io.taffrail.broker.replication.LeaderState.FollowerLag;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.server.ApiHandler;
@@ -32,18 +33,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles BrokerCounters v0, a Taffrail extension that provides the broker statistics that gateways
  * display. Reads counters and published views, and opens no log. Topics are included only if
- * something has changed since the stamp in the request, so many idle topics cost only a checksum
- * and no response bytes.
+ * something has changed since the stamp in the request, and only changed topics are measured again.
  */
 final class BrokerCountersHandler implements ApiHandler {
 
     private static final long DISKS_AGE_NS = 5_000_000_000L;
-    private static final long NOT_LEADER = -1;
 
     private final Partitions partitions;
     private final Supplier<CompletableFuture<List<DirectoryUse>>> directories;
     private final Clock clock;
+    private final long startedMs;
     private volatile @Nullable Disks disks;
+
+    // Guarded by this. The size of each topic's logs that this broker leads.
+    private final Map<String, Long> sizes = new HashMap<>();
+    private long sizesVersion;
 
     private record Disks(CompletableFuture<List<Directory>> directories, long queriedNs) {}
 
@@ -57,6 +61,7 @@ final class BrokerCountersHandler implements ApiHandler {
         this.partitions = partitions;
         this.directories = directories;
         this.clock = clock;
+        this.startedMs = clock.nowMs();
     }
 
     @Override
@@ -104,18 +109,14 @@ final class BrokerCountersHandler implements ApiHandler {
                 use.isOffline());
     }
 
-    private BrokerCounters count(
+    private synchronized BrokerCounters count(
             long knownStamp, List<Directory> directories, List<Replica> replicas) {
         TopicTraffic sum = partitions.traffic().all();
         long records = sum.recordsIn();
         long bytesIn = sum.bytesIn();
         long bytesOut = sum.bytesOut();
-        // Counters only increase, but sizes shrink and topics are deleted, so a plain sum could
-        // repeat.
-        long stamp = 17;
-        for (Partition partition : partitions.all()) {
-            stamp += 31 * sizeIfLeader(partition) + 7L * partition.id().hashCode();
-        }
+        refreshSizes();
+        long stamp = startedMs * 31 + sizesVersion;
         stamp = ((stamp * 31 + records) * 31 + bytesIn) * 31 + bytesOut;
         stamp = stamp == BrokerCounters.NO_STAMP ? 1 : stamp;
         return new BrokerCounters(
@@ -130,14 +131,8 @@ final class BrokerCountersHandler implements ApiHandler {
     }
 
     private List<Topic> topics() {
-        Map<String, Long> sizes = new HashMap<>();
-        for (Partition partition : partitions.all()) {
-            long sizeBytes = sizeIfLeader(partition);
-            if (sizeBytes != NOT_LEADER) {
-                sizes.merge(partition.id().topic(), sizeBytes, Long::sum);
-            }
-        }
         Map<String, TopicTraffic> traffic = partitions.traffic().topics();
+        sizes.keySet().retainAll(traffic.keySet());
         Set<String> names = new HashSet<>(sizes.keySet());
         traffic.forEach((name, of) -> {
             if (of.recordsIn() > 0 || of.bytesOut() > 0) {
@@ -158,10 +153,18 @@ final class BrokerCountersHandler implements ApiHandler {
         return topics;
     }
 
-    private long sizeIfLeader(Partition partition) {
-        PartitionView view = partition.view();
-        boolean leads = view == null ? partitions.leads(partition.id()) : view.isLeader();
-        return leads ? partition.sizeBytes() : NOT_LEADER;
+    private void refreshSizes() {
+        Traffic.Changes changes = partitions.traffic().changesSince(sizesVersion);
+        sizesVersion = changes.version();
+        for (String topic : changes.topics()) {
+            sizes.remove(topic);
+            for (Partition partition : partitions.of(topic)) {
+                PartitionView view = partition.view();
+                if (view == null ? partitions.leads(partition.id()) : view.isLeader()) {
+                    sizes.merge(topic, partition.sizeBytes(), Long::sum);
+                }
+            }
+        }
     }
 
     private CompletableFuture<List<Replica>> replicas(@Nullable String topic) {
@@ -169,9 +172,8 @@ final class BrokerCountersHandler implements ApiHandler {
         if (topic == null) {
             return all;
         }
-        for (Partition partition : partitions.all()) {
-            PartitionView view = partition.view();
-            if (view != null && partition.id().topic().equals(topic)) {
+        for (Partition partition : partitions.of(topic)) {
+            if (partition.view() instanceof PartitionView view) {
                 all =
                         all.thenCombine(
                                 partition.followerLags(),

@@ -103,6 +103,7 @@ public final class BrokerHandlers {
         handlers.add(new StrayLogsHandler(store, partitions));
         handlers.add(new DescribeProducersHandler(partitions));
         handlers.add(new BrokerCountersHandler(partitions, store::directories, clock));
+        handlers.add(new ChangedTopicsHandler(partitions.traffic(), clock.nowMs()));
         handlers.add(new ExpiredOffsetsHandler(expired));
         handlers.add(new DiskActivitiesHandler(store, clock));
         handlers.add(new BrokerStatsHandler(partitions, requests));

@@ -428,6 +428,7 @@ public final class Partition {
                         ? leader.state().highWatermark()
                         : followerAppends.highWatermark());
         PartitionTier known = tier;
+        PartitionView before = published.view();
         PartitionView view =
                 published.publish(
                         opened.view(),
@@ -436,6 +437,9 @@ public final class Partition {
                         followerAppends.highWatermark(),
                         leadership.isIsolated(),
                         config.isRestoring());
+        if (!view.equals(before)) {
+            traffic.onChanged();
+        }
         expiry.onPublished(view);
         return view;
     }
@@ -706,6 +710,7 @@ public final class Partition {
         role = new Unopened();
         log = null;
         published.clear();
+        traffic.onChanged();
         leadership.onRoleChanged();
     }
 

@@ -83,6 +83,15 @@ public final class Partitions {
         return byId.get(new ById(topicId, partition));
     }
 
+    /** The topic's partitions that have a replica here. */
+    public List<Partition> of(String topic) {
+        return image.topic(topic) instanceof TopicImage found
+                ? found.partitions().stream()
+                        .flatMap(each -> Stream.ofNullable(find(found.id(), each.partition())))
+                        .toList()
+                : List.of();
+    }
+
     /** The name of any topic in the cluster; null if the ID is unknown. */
     public @Nullable String topicName(UUID topicId) {
         TopicImage topic = image.topic(topicId);
@@ -240,9 +249,13 @@ public final class Partitions {
             // That node may have caught up already and become eligible for the ISR only now.
             checkIsrs();
         }
-        differing.stream()
-                .filter(name -> next.topic(name) == null)
-                .forEach(ports.traffic()::forget);
+        for (String name : differing) {
+            if (next.topic(name) == null) {
+                ports.traffic().forget(name);
+            } else {
+                ports.traffic().onMetadataChanged(name);
+            }
+        }
     }
 
     /** A schedule's limits follow those of its topic. */

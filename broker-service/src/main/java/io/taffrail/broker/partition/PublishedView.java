@@ -34,6 +34,8 @@ final class PublishedView {
     }
 
     /**
+     * Returns the previous view if nothing has changed.
+     *
      * @param followedHighWatermark the high watermark to use on a follower
      * @param isIsolated whether the leader is isolated and has probably been replaced
      */
@@ -56,6 +58,9 @@ final class PublishedView {
                             PartitionView.offline(log, before == null ? 0 : before.highWatermark());
                 };
         PartitionView next = local.with(remote);
+        if (before != null && next.equals(before)) {
+            return before;
+        }
         view = next;
         if (before == null || isNewRole(before, next)) {
             wakeAll();

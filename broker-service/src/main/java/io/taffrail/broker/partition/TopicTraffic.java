@@ -23,6 +23,10 @@ public final class TopicTraffic {
     private final LongAdder heldProduces = new LongAdder();
     private final LongAdder fetches = new LongAdder();
     private final LongAdder failedFetches = new LongAdder();
+    private volatile boolean hasChanged = true;
+
+    /** The version of the last change. Guarded by the {@link Traffic}. */
+    long version;
 
     /**
      * @param sum a total that is incremented too, or null
@@ -39,6 +43,23 @@ public final class TopicTraffic {
         if (sum != null) {
             sum.onProduced(requests, failed, records, bytes);
         }
+    }
+
+    /** Call after a change of the topic is visible. */
+    void onChanged() {
+        // Several loops share the field, and a read is cheaper than a write.
+        if (!hasChanged) {
+            hasChanged = true;
+        }
+    }
+
+    /** Whether the topic has changed since the last call. One caller at a time. */
+    boolean takeChange() {
+        if (!hasChanged) {
+            return false;
+        }
+        hasChanged = false;
+        return true;
     }
 
     void onHeld() {

@@ -16,11 +16,16 @@ final class EarliestTimer {
         this.task = task;
     }
 
+    void cancel() {
+        if (timer != null) {
+            timer.cancel();
+        }
+        timerMs = Long.MAX_VALUE;
+    }
+
     void at(long atMs, long nowMs) {
         if (atMs < timerMs) {
-            if (timer != null) {
-                timer.cancel();
-            }
+            cancel();
             timerMs = atMs;
             timer =
                     loop.schedule(

@@ -40,7 +40,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A loaded share-partition at its leader: the state machine, its writes, timers and waiting
- * fetches.
+ * fetches. It takes a step every second while it is in use. Otherwise it sleeps until a request, a
+ * deadline, or a change of the log or the metadata.
  */
 final class Queue {
 
@@ -99,6 +100,7 @@ final class Queue {
 
     private long publishedMs = Long.MIN_VALUE;
     private volatile @Nullable QueueCounts published;
+    private volatile boolean isAsleep;
 
     Queue(Queues queues, QueueKey key, Partition partition, PartitionView view, Snapshot stored) {
         this.queues = queues;
@@ -138,7 +140,12 @@ final class Queue {
         return !isClosed;
     }
 
-    /** The counts from about a second ago. Thread-safe. */
+    /** Thread-safe. */
+    boolean isAsleep() {
+        return isAsleep;
+    }
+
+    /** The counts, at most about a second out of date. Thread-safe. */
     @Nullable QueueCounts published() {
         return published;
     }
@@ -206,21 +213,40 @@ final class Queue {
         if (!isScanning && (!state.settings().isOrdered() || nowMs - fetchedMs >= TIMER_MS_MAX)) {
             state.forgetReadAhead();
         }
-        queues.registry.onOpen(key, partition.id().topic());
+        boolean isRegistered = queues.registry.onOpen(key, partition.id().topic());
         deadLetters.advance();
         noteChange();
         memory.charge(state);
+        boolean isFinal = publishCounts(nowMs);
+        isAsleep = isFinal && isRegistered && !isInUse(nowMs);
         // Published views come from this loop, so none is missed between the scan and here.
-        if (!isWatching && !waiting.isEmpty()) {
+        if (!isWatching && (isAsleep || !waiting.isEmpty())) {
             isWatching = true;
             partition.pendingFetches().add(wake);
         }
-        if (publishedMs + TIMER_MS_MAX <= nowMs && counts(onLoaded) instanceof QueueCounts counts) {
-            publishedMs = nowMs;
-            published = counts;
-        }
-        timer.at(Math.min(nowMs + TIMER_MS_MAX, Math.min(state.nextWakeMs(), delay.wakeMs)), nowMs);
+        long dueMs = Math.min(state.nextWakeMs(), delay.wakeMs);
+        timer.at(isAsleep ? dueMs : Math.min(dueMs, nowMs + TIMER_MS_MAX), nowMs);
         delay.cancelWake();
+    }
+
+    /** Returns whether the published counts remain true until something wakes the queue. */
+    private boolean publishCounts(long nowMs) {
+        if (publishedMs + TIMER_MS_MAX > nowMs
+                || !(counts(onLoaded) instanceof QueueCounts counts)) {
+            return false;
+        }
+        publishedMs = nowMs;
+        published = counts;
+        // Other queues can exhaust the memory, of which an empty one always has enough.
+        boolean mayStall = state.tracked() > 0 && needsRecords();
+        return gauge.isFinal() && counts.problem() == null && !mayStall;
+    }
+
+    private boolean isInUse(long nowMs) {
+        return !waiting.isEmpty()
+                || !afterScan.isEmpty()
+                || nowMs - fetchedMs < TIMER_MS_MAX
+                || state.isDrainingWorker();
     }
 
     private boolean awaitsDownload(Visit visit, long nowMs) {
@@ -618,6 +644,7 @@ final class Queue {
     private void close() {
         if (!isClosed) {
             isClosed = true;
+            timer.cancel();
             endTurn();
             queues.onClosed(this);
             partition.pendingFetches().remove(wake);
@@ -640,13 +667,17 @@ final class Queue {
         }
     }
 
+    /** Whether the next delivery must first track more records of the log. */
+    private boolean needsRecords() {
+        return state.ready() == 0 && state.frontier() < QueueScan.endOffset(view, state.settings());
+    }
+
     private @Nullable String problem() {
         if (remoteFailure != null && !isScanning) {
             return remoteFailure.message();
         }
         boolean isStalled =
-                state.ready() == 0
-                        && state.frontier() < QueueScan.endOffset(view, state.settings())
+                needsRecords()
                         && memory.remainingCapacity(state)
                                 < (state.settings().isOrdered()
                                         ? QueueScan.DECODED_RECORDS_MIN

@@ -34,11 +34,19 @@ final class QueueGauge {
     /** Where the delayed records began at the last successful lookup. */
     private long dueEnd;
 
+    private boolean isFinal;
+
+    /** Whether time alone, or another attempt to read the log, cannot change the last counts. */
+    boolean isFinal() {
+        return isFinal;
+    }
+
     QueueCounts counts(Queue queue, long wallMs, @Nullable String problem, Runnable retry)
             throws ColdReadException {
         PartitionView view = queue.view();
         SharePartition state = queue.state();
         long endOffset = QueueScan.endOffset(view, state.settings());
+        isFinal = true;
         if ((oldestOffset != state.startOffset() || oldestMs < 0)
                 && unreadableOffset != state.startOffset()) {
             findOldest(queue, endOffset, retry);
@@ -52,11 +60,13 @@ final class QueueGauge {
                             : nonBlocking(queue, view.records(), retry)
                                     .estimateByTimestamp(pendingMs - delayMs);
             dueEnd = young == null ? endOffset : young.offset();
+            isFinal &= dueEnd >= endOffset;
         } catch (ColdReadException e) {
             throw e;
         } catch (IOException e) {
             queue.partition.onUnreadable(e);
             dueEnd = Math.max(dueEnd, state.startOffset());
+            isFinal = false;
         }
         pendingMs = -1;
         skipLoads = 0;
@@ -73,10 +83,12 @@ final class QueueGauge {
             oldestMs = readOldest(queue, endOffset, retry);
             // After an incomplete skip, the next count continues it.
             oldestOffset = skipLoads > SKIP_LOADS_MAX ? -1 : queue.state().startOffset();
+            isFinal = oldestOffset >= 0 && (oldestMs >= 0 || oldestOffset >= endOffset);
         } catch (ColdReadException e) {
             throw e;
         } catch (IOException e) {
             queue.partition.onUnreadable(e);
+            isFinal = false;
             if (e instanceof RemoteStorageException remote && remote.isPermanent()) {
                 unreadableOffset = queue.state().startOffset();
             }

@@ -64,14 +64,18 @@ final class QueueRegistry {
     /**
      * Adds a queue that is older than its level, or whose deletion has failed. Partition 0 is
      * deleted first, so only its state shows the latter.
+     *
+     * @return false if the call must be repeated, because the addition can fail
      */
-    void onOpen(QueueKey key, String topic) {
+    boolean onOpen(QueueKey key, String topic) {
         MetadataImage image = ports.image().get();
         if (!isExempt(image, key)
                 && !TopicQueues.has(image, topic, key.group())
                 && (key.partition() == 0 || !TopicQueues.isDeleted(image, topic, key.group()))) {
             add(key.wholeTopic(), TopicQueues.UNKNOWN_START, image);
+            return false;
         }
+        return true;
     }
 
     private void add(QueueKey key, String start, MetadataImage image) {

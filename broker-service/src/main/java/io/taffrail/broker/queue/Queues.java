@@ -10,8 +10,10 @@ import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.metadata.TopicQueues;
 import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.records.DeadLetter;
 import io.taffrail.protocol.wire.QueueCommand;
@@ -19,13 +21,16 @@ import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCommand.Item;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueKey;
+import io.taffrail.protocol.wire.QueueProblemsResponse.QueueName;
 import io.taffrail.protocol.wire.QueueResult;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +39,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,8 +87,32 @@ public final class Queues {
     /** Called by one thread, after the partitions have been given the image. */
     public void follow(MetadataImage image) {
         store.onMetadata(!image.hasSameTopics(followed));
+        Predicate<Queue> isAffected = affectedBy(followed, image);
         followed = image;
-        open.values().forEach(queue -> queue.partition.loop().execute(queue::step));
+        for (Queue queue : open.values()) {
+            if (!queue.isAsleep() || isAffected.test(queue)) {
+                queue.partition.loop().execute(queue::step);
+            }
+        }
+    }
+
+    /** Omits the queues for which only other topics and groups have changed. */
+    private static Predicate<Queue> affectedBy(MetadataImage before, MetadataImage next) {
+        Set<String> topics = next.topicsDifferingFrom(before);
+        Set<String> groups = new HashSet<>();
+        for (ConfigResource resource : next.configsDifferingFrom(before)) {
+            if (resource.type() == ConfigResource.Type.GROUP) {
+                groups.add(resource.name());
+            } else if (resource.type() != ConfigResource.Type.TOPIC
+                    && TopicQueues.topicOf(resource) == null) {
+                return _ -> true;
+            }
+        }
+        return next.rulesLevel() != before.rulesLevel()
+                ? _ -> true
+                : queue ->
+                        topics.contains(queue.partition.id().topic())
+                                || groups.contains(queue.key.group());
     }
 
     public StateStore store() {
@@ -411,6 +441,14 @@ public final class Queues {
 
     public long delivered() {
         return delivered.sum();
+    }
+
+    public List<QueueName> withProblems() {
+        return statuses().stream()
+                .filter(each -> each.counts().problem() != null)
+                .map(each -> new QueueName(each.partition().topic(), each.group()))
+                .distinct()
+                .toList();
     }
 
     public List<Status> statuses() {

@@ -80,6 +80,19 @@ class BrokerCountersTest {
     }
 
     @Test
+    void sizesFollowTheLeadershipAndNewTopicsWithoutAnyTraffic() throws Exception {
+        broker.append(5);
+        BrokerCounters first = ask(BrokerCounters.NO_STAMP, null);
+
+        broker.elect(LoneBroker.OTHER);
+        BrokerCounters following = ask(first.stamp(), null);
+        assertThat(following.topics()).extracting(Topic::sizeBytes).containsExactly(0L);
+
+        broker.createAlone("young");
+        assertThat(ask(following.stamp(), null).topics()).extracting(Topic::name).contains("young");
+    }
+
+    @Test
     void theLeaderReportsTheLagOfItsFollowers() throws Exception {
         broker.append(5);
         broker.otherHasAll();

@@ -9,6 +9,7 @@ import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.QueueCommandRequest;
 import io.taffrail.protocol.wire.QueueCommandResponse;
+import io.taffrail.protocol.wire.QueueProblemsResponse;
 import io.taffrail.protocol.wire.QueueStateRequest;
 import io.taffrail.protocol.wire.QueueStateResponse;
 import java.util.List;
@@ -41,6 +42,10 @@ public final class QueueHandlers {
                                         .thenAccept(results ->
                                                 exchange.respond(
                                                         new QueueCommandResponse(results)))),
+                new Private(
+                        ApiRange.ofExtension(ApiCatalog.QUEUE_PROBLEMS),
+                        exchange ->
+                                exchange.respond(new QueueProblemsResponse(queues.withProblems()))),
                 new Private(
                         ApiRange.ofExtension(ApiCatalog.QUEUE_STATE),
                         exchange ->

@@ -54,6 +54,10 @@ final class LastAttemptTurn {
         return worker.room() > 0;
     }
 
+    boolean isDraining() {
+        return draining != null;
+    }
+
     void clear() {
         if (draining != null) {
             draining.setDraining(false);

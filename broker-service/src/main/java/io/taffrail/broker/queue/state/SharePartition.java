@@ -391,6 +391,11 @@ public final class SharePartition {
         updateTurn(nowMs);
     }
 
+    /** Whether a worker is drained for a last attempt, which {@link #expire} ends in time. */
+    public boolean isDrainingWorker() {
+        return turn.isDraining();
+    }
+
     public long nextWakeMs() {
         return runs.timers.isEmpty() ? Long.MAX_VALUE : runs.timers.first().wakeMs;
     }

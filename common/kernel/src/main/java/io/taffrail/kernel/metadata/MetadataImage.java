@@ -23,6 +23,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -142,6 +143,13 @@ public final class MetadataImage {
                 });
         configs.forEachHolderDifference(other.configs, names::add);
         return names;
+    }
+
+    /** The resources whose overrides differ between the images. */
+    public Set<ConfigResource> configsDifferingFrom(MetadataImage other) {
+        Set<ConfigResource> resources = new HashSet<>();
+        configs.forEachDifference(other.configs, resources::add);
+        return resources;
     }
 
     /** The existing topic whose name collides with this one in metrics, or null. */

@@ -21,6 +21,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, an idempotency key for one partition needs no transaction. */
     public static final short CLAIMED_KEYS = 12;
 
+    /** From this level on, gateways query brokers for changed topics and for queue problems. */
+    public static final short CHANGE_POLLS = 12;
+
     // The levels below read stored data: a controller decides each logged command again, by the
     // rules of the level that its log had. Brokers and gateways must not use them.
 

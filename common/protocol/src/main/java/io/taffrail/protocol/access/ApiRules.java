@@ -188,6 +188,8 @@ final class ApiRules {
         rules.put(ApiCatalog.QUEUE_COMMAND, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.QUEUE_STATE, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.HELD_RECORDS, clusterOrClose(CLUSTER_ACTION));
+        rules.put(ApiCatalog.CHANGED_TOPICS, clusterOrClose(CLUSTER_ACTION));
+        rules.put(ApiCatalog.QUEUE_PROBLEMS, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.REPORT_REPLICAS, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.CHANGE_TIERS, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.EXPIRED_OFFSETS, clusterOrClose(CLUSTER_ACTION));

@@ -91,6 +91,12 @@ public final class ApiCatalog {
     /** The records that a broker keeps for the groups in {@code retention.groups}. */
     public static final short HELD_RECORDS = 20_018;
 
+    /** The topics that have changed on a broker. */
+    public static final short CHANGED_TOPICS = 20_040;
+
+    /** The queues that have a problem on a broker. */
+    public static final short QUEUE_PROBLEMS = 20_041;
+
     /** Settles, describes, resets or redrives the records of a share group. */
     public static final short QUEUE_COMMAND = 20_020;
 
@@ -224,6 +230,18 @@ public final class ApiCatalog {
                 ChangeQueuesRequest.class,
                 ChangeApiKeyResponse.class);
         add(apis, HELD_RECORDS, "HeldRecords", HeldRecordsRequest.class, HeldRecordsResponse.class);
+        add(
+                apis,
+                CHANGED_TOPICS,
+                "ChangedTopics",
+                ChangedTopicsRequest.class,
+                ChangedTopicsResponse.class);
+        add(
+                apis,
+                QUEUE_PROBLEMS,
+                "QueueProblems",
+                QueueProblemsRequest.class,
+                QueueProblemsResponse.class);
         add(apis, STRAY_LOGS, "StrayLogs", StrayLogsRequest.class, StrayLogsResponse.class);
         add(
                 apis,

@@ -39,15 +39,18 @@ import io.taffrail.gateway.admin.UserGroupsController;
 import io.taffrail.gateway.admin.UsersController;
 import io.taffrail.gateway.app.signin.ClusterSecret;
 import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.clusterclient.BrokerProbe;
 import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.GroupAdmin;
 import io.taffrail.gateway.clusterclient.LocalGroups;
 import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.lag.FirstUnread;
 import io.taffrail.gateway.lag.GroupLags;
+import io.taffrail.gateway.lag.IncrementalLags;
 import io.taffrail.gateway.lag.LagRounds;
 import io.taffrail.gateway.lag.LagSeries;
 import io.taffrail.gateway.lag.LagWatch;
+import io.taffrail.gateway.lag.TopicChanges;
 import io.taffrail.gateway.rest.EndpointAliases;
 import io.taffrail.gateway.rest.v2.BrokersController;
 import io.taffrail.protocol.security.NodeSecurity;
@@ -145,9 +148,12 @@ class AdministrationConfiguration {
             LocalGroups groups,
             GroupLags lags,
             GatewayTime time,
+            ClusterMetadata metadata,
+            BrokerProbe brokers,
             MeterRegistry meters) {
         var series = new LagSeries(meters, config.lags().partitionsMax());
-        return new LagRounds(groups, lags, time.clock(), config.lags(), series);
+        var incremental = new IncrementalLags(lags, metadata, new TopicChanges(metadata, brokers));
+        return new LagRounds(groups, incremental, time.clock(), config.lags(), series);
     }
 
     @Bean

@@ -8,6 +8,7 @@ import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.LocalNotices;
 import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.alerts.QueueAlerts;
+import io.taffrail.gateway.alerts.QueueSelection;
 import io.taffrail.gateway.app.RecordsConfiguration.EndpointSchemas;
 import io.taffrail.gateway.app.signin.HttpAuthentication;
 import io.taffrail.gateway.body.BodyReader;
@@ -146,6 +147,7 @@ class DashboardViewsConfiguration {
             InboundServices inbound,
             ConnectClusters connect,
             PartitionReader reader,
+            BrokerProbe brokers,
             ObjectProvider<NodeCertificates> nodes,
             GatewayTime time) {
         LagThresholds atStart = LagThresholds.parse(settings.lag());
@@ -168,6 +170,10 @@ class DashboardViewsConfiguration {
             var queues =
                     new QueueAlerts(
                             directory,
+                            new QueueSelection(
+                                    metadata::image,
+                                    brokers::queueProblems,
+                                    () -> directory.list(access)),
                             queue ->
                                     MirrorConfigs.isCopiedQueue(
                                             metadata.image(), queue.topic(), queue.group()),

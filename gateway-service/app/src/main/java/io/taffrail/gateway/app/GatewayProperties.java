@@ -85,7 +85,7 @@ import org.springframework.util.unit.DataSize;
  * @param consumerInstanceTimeout how long a REST consumer may be idle before it is removed; at
  *     least 1 s; equivalent to Confluent's consumer.instance.timeout.ms
  * @param lagInterval how often consumer lag is measured for metrics; at least 1 s, because each
- *     measurement sends two requests to every broker
+ *     measurement sends up to three requests to every broker
  * @param lagPartitionsMax the maximum number of consumed partitions that get their own lag metrics;
  *     above it, metrics are aggregated by topic, because an oversized scrape fails
  * @param lagReadsMax the maximum number of records read per measurement to determine the lag in

@@ -4,12 +4,15 @@ import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
 import io.taffrail.protocol.wire.BrokerTieringResponse;
+import io.taffrail.protocol.wire.ChangedTopicsRequest;
+import io.taffrail.protocol.wire.ChangedTopicsResponse;
 import io.taffrail.protocol.wire.DiskActivitiesResponse;
 import io.taffrail.protocol.wire.ExpiredOffsetsRequest;
 import io.taffrail.protocol.wire.ExpiredOffsetsResponse;
 import io.taffrail.protocol.wire.GatewayNoticesResponse;
 import io.taffrail.protocol.wire.HeldRecordsResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
+import io.taffrail.protocol.wire.QueueProblemsResponse;
 import io.taffrail.protocol.wire.RejectedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
@@ -59,6 +62,13 @@ public interface BrokerProbe {
 
     /** What the groups in {@code retention.groups} hold in the partitions that the broker leads. */
     CompletableFuture<CallResult<HeldRecordsResponse>> heldRecords(int brokerId);
+
+    /** The topics whose logs, offsets or leadership may have changed on the broker. */
+    CompletableFuture<CallResult<ChangedTopicsResponse>> changedTopics(
+            int brokerId, ChangedTopicsRequest request);
+
+    /** The queues that have a problem in the partitions that the broker leads. */
+    CompletableFuture<CallResult<QueueProblemsResponse>> queueProblems(int brokerId);
 
     /** What the broker's retention has deleted. */
     CompletableFuture<CallResult<ExpiredOffsetsResponse>> expiredOffsets(

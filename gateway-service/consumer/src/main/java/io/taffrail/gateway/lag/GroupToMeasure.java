@@ -47,6 +47,13 @@ public record GroupToMeasure(
         return new GroupToMeasure(group, committed, all);
     }
 
+    List<String> topics() {
+        return Stream.concat(committed.keySet().stream(), assigned.stream())
+                .map(TopicPartition::topic)
+                .distinct()
+                .toList();
+    }
+
     /** Ordered by topic, then by partition. */
     List<TopicPartition> partitions() {
         Set<TopicPartition> all = new TreeSet<>(IN_ORDER);

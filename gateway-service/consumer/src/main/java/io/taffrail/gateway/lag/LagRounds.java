@@ -3,7 +3,6 @@ package io.taffrail.gateway.lag;
 import io.taffrail.gateway.clusterclient.LocalGroups;
 import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
 import io.taffrail.gateway.clusterclient.TopicPartition;
-import io.taffrail.gateway.lag.GroupLags.Round;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Periodically measures the groups that this gateway coordinates, so that a scrape only reads
- * stored values. One round runs at a time, with two requests to each broker and a limited number of
- * reads.
+ * stored values. One round runs at a time, with at most three requests to each broker and a limited
+ * number of reads.
  *
  * <p>Only partitions that groups read are queried, because querying another would open its log just
  * for the metrics.
@@ -28,12 +28,11 @@ public final class LagRounds {
     private static final Logger LOG = LoggerFactory.getLogger(LagRounds.class);
 
     private final LocalGroups localGroups;
-    private final GroupLags lags;
+    private final IncrementalLags lags;
     private final Clock clock;
     private final LagLimits limits;
     private final LagSeries series;
     private final AtomicBoolean isInProgress = new AtomicBoolean();
-    private Map<GroupPartition, Long> times = new HashMap<>();
     private long beganNs;
     private boolean hasBegun;
     private int rotation;
@@ -42,11 +41,9 @@ public final class LagRounds {
     /** The lags of each local group, without those that could not be measured. */
     public record Measured(Map<String, List<Lag>> groups, long stopwatchMs) {}
 
-    private record GroupPartition(String group, TopicPartition partition) {}
-
     public LagRounds(
             LocalGroups localGroups,
-            GroupLags lags,
+            IncrementalLags lags,
             Clock clock,
             LagLimits limits,
             LagSeries series) {
@@ -82,9 +79,9 @@ public final class LagRounds {
         return localGroups
                 .survey()
                 .thenCompose(groups ->
-                        lags.of(rotated(groups), List.of(), limits.readsMax())
+                        lags.of(rotated(groups), limits.readsMax())
                                 // Not on the shared loop, since there may be many series.
-                                .thenAcceptAsync(round -> publish(groups, round)));
+                                .thenAcceptAsync(result -> publish(groups, result.groups())));
     }
 
     /** Rotates the groups between rounds, because the number of reads is limited. */
@@ -98,26 +95,33 @@ public final class LagRounds {
         return progress;
     }
 
-    private void publish(List<LocalGroup> groups, Round round) {
-        Map<GroupPartition, Long> known = new HashMap<>();
-        Map<String, List<Lag>> ofGroups = new HashMap<>();
+    private void publish(List<LocalGroup> groups, Map<String, List<Lag>> measured) {
+        Map<String, List<Lag>> ofGroups = HashMap.newHashMap(groups.size());
         for (LocalGroup group : groups) {
-            List<Lag> measured = new ArrayList<>();
-            for (Lag lag : round.groups().getOrDefault(group.group(), List.of())) {
-                var key = new GroupPartition(group.group(), lag.partition());
-                // A gap would restart the timers of Prometheus alerts. The earlier age can only
-                // overstate the lag.
-                Lag timed =
-                        lag.isUnmeasured() ? lag.startingAt(lag.nextOffset(), times.get(key)) : lag;
-                if (timed.firstUnreadMs() != null) {
-                    known.put(key, timed.firstUnreadMs());
-                }
-                measured.add(timed);
-            }
-            ofGroups.put(group.group(), measured);
+            String name = group.group();
+            ofGroups.put(name, withEarlierTimes(name, measured.getOrDefault(name, List.of())));
         }
-        times = known;
         last = new Measured(ofGroups, clock.stopwatchMs());
         series.publish(groups, ofGroups, clock.nowMs());
+    }
+
+    /**
+     * A gap would restart the timers of Prometheus alerts. The earlier age can only overstate the
+     * lag.
+     */
+    private List<Lag> withEarlierTimes(String group, List<Lag> measured) {
+        if (measured.stream().noneMatch(Lag::isUnmeasured)) {
+            return measured;
+        }
+        Map<TopicPartition, @Nullable Long> times = new HashMap<>();
+        last.groups()
+                .getOrDefault(group, List.of())
+                .forEach(lag -> times.put(lag.partition(), lag.firstUnreadMs()));
+        return measured.stream()
+                .map(lag ->
+                        lag.isUnmeasured()
+                                ? lag.startingAt(lag.nextOffset(), times.get(lag.partition()))
+                                : lag)
+                .toList();
     }
 }

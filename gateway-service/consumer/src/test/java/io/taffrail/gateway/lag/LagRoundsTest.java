@@ -42,7 +42,10 @@ class LagRoundsTest {
         var group = new LocalGroup("billing", 1, 1, Map.of(committed, 0L), Set.of(assigned));
         new LagRounds(
                         () -> CompletableFuture.completedFuture(List.of(group)),
-                        new GroupLags(listening(), new FirstUnread(cluster, cluster)),
+                        new IncrementalLags(
+                                new GroupLags(listening(), new FirstUnread(cluster, cluster)),
+                                cluster,
+                                new TopicChanges(cluster, cluster.linked().brokerProbe())),
                         Clock.system(),
                         new LagLimits(1_000, 100, 10),
                         new LagSeries(registry, 100))

@@ -17,6 +17,8 @@ import io.taffrail.gateway.dashboard.EventViews.EventPage;
 import io.taffrail.gateway.dashboard.series.TimeSeriesStore;
 import io.taffrail.gateway.dashboard.series.TimeSeriesStore.SeriesView;
 import io.taffrail.gateway.lag.GroupLags;
+import io.taffrail.gateway.lag.IncrementalLags;
+import io.taffrail.gateway.lag.TopicChanges;
 import io.taffrail.gateway.mirror.MirrorMonitor;
 import io.taffrail.kernel.Release;
 import io.taffrail.kernel.access.Access;
@@ -117,7 +119,9 @@ public final class Dashboard {
         this.clock = clock;
         this.brokers = new BrokerPolls(sources.brokers(), metadata, clock);
         this.quorum = new CachedQuorum(sources.operations(), clock);
-        this.groups = new GroupSnapshots(sources.groups(), metadata, lags, clock, readsMax);
+        var incremental =
+                new IncrementalLags(lags, metadata, new TopicChanges(metadata, sources.brokers()));
+        this.groups = new GroupSnapshots(sources.groups(), metadata, incremental, clock, readsMax);
         this.groupLookup = new GroupLookup(sources.groups(), metadata, lags, clock, readsMax);
         this.brokerLookup = new BrokerLookup(sources.brokers(), brokers, clock);
         this.transactions =

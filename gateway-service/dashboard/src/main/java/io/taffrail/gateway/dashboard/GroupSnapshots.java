@@ -5,8 +5,8 @@ import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.GroupAdmin;
 import io.taffrail.gateway.clusterclient.GroupAdmin.GroupStatus;
 import io.taffrail.gateway.clusterclient.GroupAdmin.Listed;
-import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.GroupToMeasure;
+import io.taffrail.gateway.lag.IncrementalLags;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class GroupSnapshots {
 
     private final GroupAdmin directory;
     private final ClusterMetadata metadata;
-    private final GroupLags lags;
+    private final IncrementalLags lags;
     private final Clock clock;
     private final int readsMax;
     private volatile @Nullable GroupSnapshot newest;
@@ -43,7 +43,7 @@ final class GroupSnapshots {
     GroupSnapshots(
             GroupAdmin directory,
             ClusterMetadata metadata,
-            GroupLags lags,
+            IncrementalLags lags,
             Clock clock,
             int readsMax) {
         this.directory = directory;
@@ -148,7 +148,7 @@ final class GroupSnapshots {
                                                             status.description(),
                                                             status.committed())
                                                     .withWholeTopics(metadata.image())));
-                    return lags.of(progress, List.of(), readsMax)
+                    return lags.of(progress, readsMax)
                             // Runs off the connection's thread, because there may be many groups.
                             .thenCombineAsync(
                                     directory.rebalances(),
@@ -158,8 +158,7 @@ final class GroupSnapshots {
                                                     listed,
                                                     statuses,
                                                     round.groups(),
-                                                    round.partlyMeasured(
-                                                            progress, metadata.image()),
+                                                    round.partlyMeasured(),
                                                     rebalances,
                                                     topic ->
                                                             MirrorConfigs.isMirrored(

@@ -6,8 +6,10 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueProblemsResponse.QueueName;
 import io.taffrail.protocol.wire.QueueResult;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,24 +30,26 @@ public final class QueueAlerts {
     private static final String PROBLEM = "queue_problem";
     private static final long WAIT_MS = 1_000;
 
-    /** A measurement queries every queue, so without thresholds it is repeated only this often. */
+    /** Without thresholds, a measurement is repeated only this often. */
     private static final long PROBLEMS_AGE_MS = 5_000;
 
     private static final Observation UNKNOWN =
             new Observation(List.of(), alert -> !alert.id().startsWith("queue"));
 
     private record Check(
-            WorkQueue.Listed queue,
+            QueueName queue,
             @Nullable Long thresholdMs,
             CompletableFuture<CallResult<List<QueueResult>>> counts) {}
 
     private final WorkQueue.Directory queues;
-    private final Predicate<WorkQueue.Listed> isMirrored;
+    private final QueueSelection selection;
+    private final Predicate<QueueName> isMirrored;
     private final Access access;
     private final Supplier<LagThresholds> thresholds;
     private final Clock clock;
     private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
     private long startedMs;
+    private Set<QueueName> unresolved = Set.of();
     private volatile Observation last = UNKNOWN;
 
     /**
@@ -53,11 +57,13 @@ public final class QueueAlerts {
      */
     public QueueAlerts(
             WorkQueue.Directory queues,
-            Predicate<WorkQueue.Listed> isMirrored,
+            QueueSelection selection,
+            Predicate<QueueName> isMirrored,
             Access access,
             Supplier<LagThresholds> thresholds,
             Clock clock) {
         this.queues = queues;
+        this.selection = selection;
         this.isMirrored = isMirrored;
         this.access = access;
         this.thresholds = thresholds;
@@ -84,13 +90,13 @@ public final class QueueAlerts {
     private Observation measure() {
         List<Alert> present = new ArrayList<>();
         LagThresholds current = thresholds.get();
-        if (!(queues.list(access).join()
-                instanceof CallResult.Success<List<WorkQueue.Listed>>(var all))) {
+        if (!(selection.next(current, unresolved)
+                instanceof CallResult.Success<Collection<QueueName>>(var selected))) {
             return UNKNOWN;
         }
         // Sent concurrently, because each request for an offline partition takes seconds.
         List<Check> checks = new ArrayList<>();
-        for (WorkQueue.Listed queue : all.stream().filter(isMirrored.negate()).toList()) {
+        for (QueueName queue : selected.stream().filter(isMirrored.negate()).toList()) {
             checks.add(
                     new Check(
                             queue,
@@ -98,21 +104,27 @@ public final class QueueAlerts {
                             queues.of(queue.topic(), queue.group(), access).counts()));
         }
         Set<String> unmeasured = new HashSet<>();
+        Set<QueueName> affected = new HashSet<>();
         for (Check each : checks) {
             CallResult<List<QueueResult>> counts = each.counts.join();
+            int before = present.size() + unmeasured.size();
             if (!checkProblem(each.queue, counts, present)) {
                 unmeasured.add(problemId(each.queue));
             }
             if (each.thresholdMs != null && !check(each.queue, each.thresholdMs, counts, present)) {
                 unmeasured.add(id(each.queue));
             }
+            if (present.size() + unmeasured.size() > before) {
+                affected.add(each.queue);
+            }
         }
+        unresolved = affected;
         return new Observation(present, alert -> !unmeasured.contains(alert.id()));
     }
 
     /** Returns whether all partitions were measured. */
     private static boolean checkProblem(
-            WorkQueue.Listed queue, CallResult<List<QueueResult>> response, List<Alert> present) {
+            QueueName queue, CallResult<List<QueueResult>> response, List<Alert> present) {
         if (!(response instanceof CallResult.Success<List<QueueResult>>(var partitions))) {
             return false;
         }
@@ -144,7 +156,7 @@ public final class QueueAlerts {
 
     /** Returns whether all partitions were measured. */
     private boolean check(
-            WorkQueue.Listed queue,
+            QueueName queue,
             long thresholdMs,
             CallResult<List<QueueResult>> response,
             List<Alert> present) {
@@ -185,11 +197,11 @@ public final class QueueAlerts {
         return isComplete;
     }
 
-    private static String problemId(WorkQueue.Listed queue) {
+    private static String problemId(QueueName queue) {
         return "queue-problem/" + queue.topic() + "/" + queue.group();
     }
 
-    private static String id(WorkQueue.Listed queue) {
+    private static String id(QueueName queue) {
         return "queue/" + queue.topic() + "/" + queue.group();
     }
 }

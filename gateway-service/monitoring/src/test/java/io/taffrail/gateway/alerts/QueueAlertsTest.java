@@ -6,6 +6,7 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,10 @@ class QueueAlertsTest {
         var alerts =
                 new QueueAlerts(
                         directory,
+                        new QueueSelection(
+                                () -> MetadataImage.EMPTY,
+                                _ -> new CompletableFuture<>(),
+                                directory::listed),
                         _ -> false,
                         Access.unrestricted(Caller.anonymous("")),
                         () -> LagThresholds.parse(List.of("*=1s")),

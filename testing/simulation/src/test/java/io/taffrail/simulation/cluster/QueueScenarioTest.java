@@ -24,7 +24,9 @@ import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCommand.Item;
+import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueKey;
+import io.taffrail.protocol.wire.QueueProblemsResponse.QueueName;
 import io.taffrail.protocol.wire.QueueResult;
 import io.taffrail.protocol.wire.QueueStateChange;
 import java.util.ArrayList;
@@ -50,6 +52,7 @@ class QueueScenarioTest {
     private final SimQueues brokers = new SimQueues(world, _ -> {});
     private QueueKey key;
     private Queues leader;
+    private SimProducer producer;
 
     @BeforeEach
     void produce() {
@@ -57,13 +60,17 @@ class QueueScenarioTest {
         world.brokers().forEach(SimBroker::start);
         pass(3_000 * MS);
         create(ClusterChecker.TOPIC);
-        var producer = new SimProducer(world, 1, 0, true, true, new Random(2));
+        producer = new SimProducer(world, 1, 0, true, true, new Random(2));
+        produceMore();
+        key = new QueueKey(GROUP, world.controllers().image().topic(ClusterChecker.TOPIC).id(), 0);
+        leader = leaderOf(ClusterChecker.TOPIC);
+    }
+
+    private void produceMore() {
         for (int i = 0; i < 100; i++) {
             producer.write();
             pass(20 * MS);
         }
-        key = new QueueKey(GROUP, world.controllers().image().topic(ClusterChecker.TOPIC).id(), 0);
-        leader = leaderOf(ClusterChecker.TOPIC);
     }
 
     @Test
@@ -201,6 +208,91 @@ class QueueScenarioTest {
                                 .view()
                                 .highWatermark())
                 .isEqualTo(count);
+    }
+
+    @Test
+    void aQuietQueueCountsNothingUntilItsLogChanges() {
+        QueueCounts before = becomeQuiet();
+        create("unrelated");
+        pass(10_000 * MS);
+        assertThat(published()).isSameAs(before);
+
+        produceMore();
+        pass(1_500 * MS);
+        assertThat(published().ready()).isGreaterThan(before.ready());
+
+        pass(10_000 * MS);
+        var _ =
+                world.broker(partition(ClusterChecker.TOPIC).leader())
+                        .incarnation()
+                        .partitions()
+                        .find(ClusterChecker.TOPIC, 0)
+                        .deleteRecordsBefore(5);
+        pass(1_500 * MS);
+        assertThat(published().lostOffsets()).isEqualTo(5);
+    }
+
+    @Test
+    void aLockExpiresInAQuietQueue() {
+        becomeQuiet();
+        assertThat(await(fetch())).containsExactly(0L);
+        pass(29_000 * MS);
+        assertThat(published().inFlight()).isEqualTo(1);
+
+        pass(2_500 * MS);
+        assertThat(published().inFlight()).isZero();
+    }
+
+    @Test
+    void aQuietQueueAppliesADelayAndSeesItEnd() {
+        QueueCounts before = becomeQuiet();
+        set(ConfigResource.group(GROUP), ShareConfigs.DELIVERY_DELAY_MS, "30000");
+        assertThat(published().delayed()).isEqualTo(before.ready());
+
+        pass(30_000 * MS);
+        assertThat(published()).isEqualTo(before);
+    }
+
+    @Test
+    void aQuietQueueClosesWhenItsLeaderMoves() {
+        becomeQuiet();
+        int next = partition(ClusterChecker.TOPIC).leader() % 3 + 1;
+        var name = new PartitionName(ClusterChecker.TOPIC, 0);
+        var order = new Reassignment(name, List.of(next, next % 3 + 1, (next + 1) % 3 + 1));
+        world.controllers().propose(new ReassignPartitions(true, List.of(order)), _ -> {});
+        pass(5_000 * MS);
+        world.controllers().propose(new ElectLeaders(false, List.of(name)), _ -> {});
+        pass(500 * MS);
+        assertThat(leader.statuses()).isEmpty();
+    }
+
+    @Test
+    void aQueueWithoutWorkersReportsAProblemUntilItEnds() {
+        String letters = "dlq.orders";
+        set(ConfigResource.group(GROUP), ShareConfigs.DEAD_LETTER_TOPIC, letters);
+        becomeQuiet();
+        assertThat(leader.withProblems()).isEmpty();
+        await(send(Action.REJECT, await(fetch()).getFirst(), -1));
+        pass(2_000 * MS);
+        assertThat(leader.withProblems())
+                .containsExactly(new QueueName(ClusterChecker.TOPIC, GROUP));
+
+        create(letters);
+        set(ConfigResource.topic(letters), ShareConfigs.DEAD_LETTER_ENABLE, "true");
+        pass(2_000 * MS);
+        assertThat(leader.withProblems()).isEmpty();
+    }
+
+    private QueueCounts becomeQuiet() {
+        create(QueueStateTopic.NAME);
+        await(send(Action.CREATE, -1, -1));
+        pass(10_000 * MS);
+        return published();
+    }
+
+    /** What the metrics show. A description would wake the queue. */
+    private QueueCounts published() {
+        return leader.statuses().getFirst().counts();
     }
 
     private void set(ConfigResource resource, String name, String value) {

@@ -23,6 +23,8 @@ import io.taffrail.protocol.wire.BrokerStatsRequest;
 import io.taffrail.protocol.wire.BrokerStatsResponse;
 import io.taffrail.protocol.wire.BrokerTieringRequest;
 import io.taffrail.protocol.wire.BrokerTieringResponse;
+import io.taffrail.protocol.wire.ChangedTopicsRequest;
+import io.taffrail.protocol.wire.ChangedTopicsResponse;
 import io.taffrail.protocol.wire.DiskActivitiesRequest;
 import io.taffrail.protocol.wire.DiskActivitiesResponse;
 import io.taffrail.protocol.wire.ExpiredOffsetsRequest;
@@ -34,6 +36,8 @@ import io.taffrail.protocol.wire.HeldRecordsResponse;
 import io.taffrail.protocol.wire.PartitionStatus;
 import io.taffrail.protocol.wire.PartitionStatusRequest;
 import io.taffrail.protocol.wire.PartitionStatusResponse;
+import io.taffrail.protocol.wire.QueueProblemsRequest;
+import io.taffrail.protocol.wire.QueueProblemsResponse;
 import io.taffrail.protocol.wire.RejectedWrites;
 import io.taffrail.protocol.wire.RejectedWritesRequest;
 import io.taffrail.protocol.wire.RejectedWritesResponse;
@@ -161,6 +165,17 @@ final class WireBrokerProbe implements BrokerProbe {
     public CompletableFuture<CallResult<ExpiredOffsetsResponse>> expiredOffsets(
             int brokerId, ExpiredOffsetsRequest request) {
         return poll(brokerId, request, ExpiredOffsetsResponse.class);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<ChangedTopicsResponse>> changedTopics(
+            int brokerId, ChangedTopicsRequest request) {
+        return poll(brokerId, request, ChangedTopicsResponse.class);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<QueueProblemsResponse>> queueProblems(int brokerId) {
+        return poll(brokerId, new QueueProblemsRequest(), QueueProblemsResponse.class);
     }
 
     private <T extends ApiMessage> CompletableFuture<CallResult<T>> poll(
