@@ -16,8 +16,9 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * The lines that {@code produce} sends. If the first line other than a comment starts like JSON,
@@ -32,6 +33,8 @@ final class LineInput {
 
     /** Comments that are longer in total are text, so that no more of them are held back. */
     private static final int COMMENT_CHARS_MAX = 4_096;
+
+    private static final JsonFactory PARSERS = new JsonFactory();
 
     private final Predicate<String> canBeRecord;
     private final UnaryOperator<String> valueOf;
@@ -121,7 +124,7 @@ final class LineInput {
     }
 
     private static boolean isValid(String line) {
-        try (JsonParser parser = JsonMapper.shared().createParser(line)) {
+        try (JsonParser parser = PARSERS.createParser(ObjectReadContext.empty(), line)) {
             return parser.nextToken() == null || parser.skipChildren().nextToken() == null;
         } catch (StreamConstraintsException tooLargeToCheck) {
             return true;

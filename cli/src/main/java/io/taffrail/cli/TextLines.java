@@ -13,8 +13,12 @@ import org.jspecify.annotations.Nullable;
 final class TextLines {
     private final Reader in;
     private final char[] buffer = new char[1 << 14];
+
+    /** What was read last. A string is searched and copied faster than the buffer. */
+    private String chunk = "";
+
     private int at;
-    private int end;
+    private boolean isEnded;
     private long number;
     private Iterator<String> last = Collections.emptyIterator();
 
@@ -29,21 +33,33 @@ final class TextLines {
 
     /** The next line, or null at the end of the text. */
     @Nullable String next() throws IOException {
+        int end = chunk.indexOf('\n', at);
+        return end < 0 ? nextAcrossChunks() : withoutReturn(take(end));
+    }
+
+    private String take(int end) {
+        String text = chunk.substring(at, end);
+        at = end + 1;
+        number++;
+        return text;
+    }
+
+    private static String withoutReturn(String line) {
+        return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
+    }
+
+    private @Nullable String nextAcrossChunks() throws IOException {
         var line = new StringBuilder();
-        while (end >= 0) {
-            int start = at;
-            while (at < end && buffer[at] != '\n') {
-                at++;
-            }
-            line.append(buffer, start, at - start);
-            if (at < end) {
-                at++;
-                number++;
-                boolean hasReturn = !line.isEmpty() && line.charAt(line.length() - 1) == '\r';
-                return line.substring(0, line.length() - (hasReturn ? 1 : 0));
-            }
+        while (!isEnded) {
+            line.append(chunk.substring(at));
+            int count = in.read(buffer);
+            isEnded = count < 0;
+            chunk = isEnded ? "" : new String(buffer, 0, count);
             at = 0;
-            end = in.read(buffer);
+            int end = chunk.indexOf('\n');
+            if (end >= 0) {
+                return withoutReturn(line.append(take(end)).toString());
+            }
         }
         if (!line.isEmpty()) {
             String rest = line.toString();

@@ -35,11 +35,11 @@ public record TopicRecords(
      * @param place the location in the input, for the message if the key does not match the schema
      */
     public byte @Nullable [] key(byte @Nullable [] key, String place) {
-        return encoded(key, keys, place + ": the key");
+        return encoded(key, keys, place, "key");
     }
 
     public byte @Nullable [] value(byte @Nullable [] value, String place) {
-        return encoded(value, values, place + ": the value");
+        return encoded(value, values, place, "value");
     }
 
     /** Whether the value matches the schema, if there is one. */
@@ -53,7 +53,7 @@ public record TopicRecords(
     }
 
     private static byte @Nullable [] encoded(
-            byte @Nullable [] data, Optional<Numbered> schema, String what) {
+            byte @Nullable [] data, Optional<Numbered> schema, String place, String part) {
         if (data == null
                 || schema.isEmpty()
                 || SchemaIdPrefix.of(data, 0, data.length) != SchemaIdPrefix.NONE) {
@@ -62,7 +62,8 @@ public record TopicRecords(
         Numbered with = schema.get();
         if (with.encodingRejection() instanceof String why) {
             throw new CommandFailure(
-                    what + " cannot be encoded, because schema " + with.id() + " " + why);
+                    "%s: the %s cannot be encoded, because schema %s %s"
+                            .formatted(place, part, with.id(), why));
         }
         try {
             byte[] record = new InputEncoder(with.schema()).encode(data, SchemaIdPrefix.SIZE_BYTES);
@@ -70,7 +71,8 @@ public record TopicRecords(
             return record;
         } catch (SchemaViolation e) {
             throw new CommandFailure(
-                    what + " does not match schema " + with.id() + ": " + e.getMessage());
+                    "%s: the %s does not match schema %s: %s"
+                            .formatted(place, part, with.id(), e.getMessage()));
         }
     }
 }

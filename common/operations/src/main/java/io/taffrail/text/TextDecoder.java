@@ -180,14 +180,30 @@ public record TextDecoder(String source, @Nullable String encodingOption) {
                 if (count < 0) {
                     return -1;
                 }
-                for (int i = from; i < from + count; i++) {
+                // Marks are rare, and the text before the first one stays in place.
+                end = firstMark(to, from, from + count);
+                isLineStart = end == from ? isLineStart : endsLine(to[end - 1]);
+                for (int i = end; i < from + count; i++) {
                     if (to[i] != ByteOrderMark.UTF_BOM || !isLineStart) {
-                        isLineStart = to[i] == '\n' || to[i] == '\r';
+                        isLineStart = endsLine(to[i]);
                         to[end++] = to[i];
                     }
                 }
             }
             return end - from;
+        }
+
+        private static int firstMark(char[] text, int from, int to) {
+            for (int i = from; i < to; i++) {
+                if (text[i] == ByteOrderMark.UTF_BOM) {
+                    return i;
+                }
+            }
+            return to;
+        }
+
+        private static boolean endsLine(char each) {
+            return each == '\n' || each == '\r';
         }
 
         private int decode(char[] to, int from, int length) throws IOException {
