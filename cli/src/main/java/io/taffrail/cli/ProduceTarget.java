@@ -129,7 +129,7 @@ record ProduceTarget(
         properties.put("enable.idempotence", acks.equals("all") || acks.equals("-1"));
         properties.put("compression.type", compression);
         properties.putIfAbsent("linger.ms", 5);
-        properties.putIfAbsent("batch.size", Math.min(128 * 1024, batchBytesMax));
+        properties.putIfAbsent("batch.size", Math.min(batchSizeBytes(), batchBytesMax));
         // With more, a retry after a failover can be older than the batches that the log remembers.
         properties.putIfAbsent("max.in.flight.requests.per.connection", 1);
         // The producer compares an upper estimate of a record's size with these limits.
@@ -139,6 +139,14 @@ record ProduceTarget(
         properties.putIfAbsent("max.block.ms", 15_000);
         properties.putIfAbsent("delivery.timeout.ms", 60_000);
         return properties;
+    }
+
+    /**
+     * One request is in flight, with one batch of each partition, so few partitions need large
+     * batches to fill it.
+     */
+    private int batchSizeBytes() {
+        return Math.max(128 << 10, (512 << 10) / Math.max(1, partitionCount));
     }
 
     /**

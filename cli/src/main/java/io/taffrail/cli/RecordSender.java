@@ -3,6 +3,7 @@ package io.taffrail.cli;
 import io.taffrail.cli.command.CommandFailure;
 import java.time.Duration;
 import java.util.Properties;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -16,6 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Sends records with a Kafka producer. */
 final class RecordSender implements ProduceSender {
 
+    /**
+     * The producer limits only bytes. It also keeps several objects for each record, and a million
+     * short lines would keep the collector busier than the producer.
+     */
+    private static final int UNACKNOWLEDGED_MAX = 1 << 16;
+
+    private final Semaphore window = new Semaphore(UNACKNOWLEDGED_MAX);
     private final KafkaProducer<byte[], byte[]> producer;
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
@@ -30,6 +38,7 @@ final class RecordSender implements ProduceSender {
 
     @Override
     public void send(ProducerRecord<byte[], byte[]> record) {
+        window.acquireUninterruptibly();
         try {
             if (failure.get() == null) {
                 producer.send(record, this::onCompletion);
@@ -50,6 +59,7 @@ final class RecordSender implements ProduceSender {
             // Later records would be stored out of order, or retried until the delivery timeout.
             producer.close(Duration.ZERO);
         }
+        window.release();
     }
 
     @Override
