@@ -122,9 +122,17 @@ public final class Taffrail {
     private @Nullable String profile;
 
     public static void main(String[] arguments) {
+        shortenStart();
         ProcessMemory.markAsDedicated();
         StandardOutput.markAsProcessOutput();
         System.exit(commandLine(arguments).execute(arguments));
+    }
+
+    /** Omits what the libraries set up and no command uses. It affects the whole process. */
+    static void shortenStart() {
+        DiscardedMBeans.install();
+        // picocli would search every jar for Groovy.
+        System.setProperty("picocli.disable.closures", "true");
     }
 
     /**

@@ -28,6 +28,7 @@ final class WarmUp {
     private WarmUp() {}
 
     public static void main(String[] arguments) {
+        Taffrail.shortenStart();
         System.setIn(new ByteArrayInputStream("{\"id\":1}\n".getBytes(StandardCharsets.UTF_8)));
         for (String command : COMMANDS) {
             String[] words = command.split(" ", -1);

@@ -17,7 +17,7 @@ import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Selects text or JSON output, and is mixed into every command that prints. JSON output has one
@@ -25,7 +25,6 @@ import tools.jackson.databind.ObjectMapper;
  */
 public final class Output {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final PrettyPrinter INDENTED =
             new DefaultPrettyPrinter(
                             Separators.createDefaultInstance()
@@ -69,7 +68,7 @@ public final class Output {
 
     /** Prints one result in the selected format. */
     public void print(Object json, String text) {
-        System.out.println(isJson() ? JSON.writeValueAsString(json) : text);
+        System.out.println(isJson() ? JsonMapper.shared().writeValueAsString(json) : text);
     }
 
     /** Prints a list in the selected format: one JSON object or one table row for each item. */
@@ -128,12 +127,12 @@ public final class Output {
     }
 
     public static void json(PrintStream out, Object value) {
-        out.println(JSON.writeValueAsString(value));
+        out.println(JsonMapper.shared().writeValueAsString(value));
     }
 
     /** Prints indented JSON, as jq does, for a file that is edited and compared line by line. */
     public static void file(Object value) {
-        System.out.println(JSON.writer().with(INDENTED).writeValueAsString(value));
+        System.out.println(JsonMapper.shared().writer().with(INDENTED).writeValueAsString(value));
     }
 
     public static void jsonLines(Collection<?> values) {
