@@ -3,7 +3,6 @@ package io.taffrail.cli;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Terminal;
 import java.io.IOException;
-import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -68,8 +67,7 @@ final class LineInput {
      * @param checkedLines how many lines an earlier pass over the same text has found valid
      * @return the number of lines
      */
-    long read(Reader text, long checkedLines) throws IOException {
-        var lines = new TextLines(text);
+    long read(TextLines lines, long checkedLines) throws IOException {
         try (ProgressBar progress = Terminal.isInteractive() ? progress() : null) {
             for (String line = lines.next(); line != null; line = lines.next()) {
                 isChecked = lines.number() <= checkedLines;

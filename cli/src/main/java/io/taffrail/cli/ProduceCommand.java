@@ -329,7 +329,7 @@ final class ProduceCommand implements Callable<Integer> {
                         this::valueOf,
                         (line, place) -> read(bytes(line), place, sink))
                 .read(
-                        InputFile.decoder(InputFile.STANDARD_INPUT).reader(in, encoding),
+                        new TextLines(InputFile.decoder(InputFile.STANDARD_INPUT), in, encoding),
                         checkedLines);
     }
 

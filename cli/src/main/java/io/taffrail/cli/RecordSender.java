@@ -21,7 +21,7 @@ final class RecordSender implements ProduceSender {
      * The producer limits only bytes. It also keeps several objects for each record, and a million
      * short lines would keep the collector busier than the producer.
      */
-    private static final int UNACKNOWLEDGED_MAX = 1 << 16;
+    private static final int UNACKNOWLEDGED_MAX = 1 << 15;
 
     private final Semaphore window = new Semaphore(UNACKNOWLEDGED_MAX);
     private final KafkaProducer<byte[], byte[]> producer;

@@ -3,8 +3,10 @@ package io.taffrail.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.cli.command.InputFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -103,7 +105,12 @@ class LineInputTest {
                         _ -> canBeRecord,
                         line -> line.substring(line.indexOf('|') + 1),
                         (line, place) -> lines.add(place + "=" + line))
-                .read(new StringReader(text), 0);
+                .read(
+                        new TextLines(
+                                InputFile.decoder("f"),
+                                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+                                null),
+                        0);
         return List.copyOf(lines);
     }
 }

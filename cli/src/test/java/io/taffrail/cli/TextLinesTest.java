@@ -45,6 +45,20 @@ class TextLinesTest {
     }
 
     @Test
+    void theMarksOfConcatenatedFilesAreRemovedAndOtherCharactersAreKept() throws IOException {
+        String text = "a\n\uFEFFb\uFEFF\n\uFFFD\r\uFEFFc\r\n\uFEFF";
+        assertThat(lines(text.getBytes(StandardCharsets.UTF_8)))
+                .containsExactly("a", "b\uFEFF", "\uFFFD\rc");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a\nbÃ\nc\n", "a\nbÃ", "a\nb\0\n"})
+    void aTruncatedCharacterOrNulIsRejected(String bytes) {
+        assertThatThrownBy(() -> lines(bytes.getBytes(StandardCharsets.ISO_8859_1)))
+                .isInstanceOf(TextException.class);
+    }
+
+    @Test
     void carriageReturnsEndTheLinesOfATextWithoutNewlines() throws IOException {
         assertThat(lines("a\r\rb\r".getBytes(StandardCharsets.UTF_8)))
                 .containsExactly("a", "", "b");
@@ -79,7 +93,7 @@ class TextLinesTest {
     }
 
     private static TextLines linesOf(InputStream in) throws IOException {
-        return new TextLines(InputFile.decoder("f").reader(in, null));
+        return new TextLines(InputFile.decoder("f"), in, null);
     }
 
     /** Reads one byte at a time, so that byte-order marks and characters are split. */

@@ -77,6 +77,17 @@ public record TextDecoder(String source, @Nullable String encodingOption) {
                 start.hasBOM() || UTF_8.equals(named));
     }
 
+    /** Decodes whole lines of {@link #utf8}, with the same result as {@link #reader}. */
+    public String lines(byte[] utf8, int from, int length) throws IOException {
+        String text = new String(utf8, from, length, UTF_8);
+        // This much faster decoder replaces invalid bytes and keeps marks.
+        if (text.indexOf('\uFFFD') < 0 && text.indexOf(ByteOrderMark.UTF_BOM) < 0) {
+            return text;
+        }
+        return new Characters(strict(new ByteArrayInputStream(utf8, from, length), UTF_8))
+                .readAllAsString();
+    }
+
     /**
      * BOMInputStream waits for four bytes, and then for more, which would delay a short first line.
      * So it gets only the bytes up to the first ASCII character, which no mark contains.
@@ -180,30 +191,14 @@ public record TextDecoder(String source, @Nullable String encodingOption) {
                 if (count < 0) {
                     return -1;
                 }
-                // Marks are rare, and the text before the first one stays in place.
-                end = firstMark(to, from, from + count);
-                isLineStart = end == from ? isLineStart : endsLine(to[end - 1]);
-                for (int i = end; i < from + count; i++) {
+                for (int i = from; i < from + count; i++) {
                     if (to[i] != ByteOrderMark.UTF_BOM || !isLineStart) {
-                        isLineStart = endsLine(to[i]);
+                        isLineStart = to[i] == '\n' || to[i] == '\r';
                         to[end++] = to[i];
                     }
                 }
             }
             return end - from;
-        }
-
-        private static int firstMark(char[] text, int from, int to) {
-            for (int i = from; i < to; i++) {
-                if (text[i] == ByteOrderMark.UTF_BOM) {
-                    return i;
-                }
-            }
-            return to;
-        }
-
-        private static boolean endsLine(char each) {
-            return each == '\n' || each == '\r';
         }
 
         private int decode(char[] to, int from, int length) throws IOException {
