@@ -27,6 +27,11 @@ public final class RegressionCheck {
         SMALL("Small requests (1/s)", 10, 14),
         FETCH("Fetches (1/s)", 12, 14),
         POST("POSTs (1/s)", 40, 24),
+        KEYED_POST("POSTs with a key (1/s)", 9, 10),
+        PUT("Table PUTs (1/s)", 7, 10),
+        GET("Table GETs (1/s)", 7, 10),
+        OFFSET("GETs by offset (1/s)", 5, 10),
+        JOB("Jobs (1/s)", 9, 10),
         REPLAY("Live p99 beside a replay (ms)", 4, 14),
         UNEVEN("Keyed records with uneven syncs (MB/s)", 4, 24);
 
@@ -46,7 +51,12 @@ public final class RegressionCheck {
                 case PLAIN -> new ProducerTrial(node.server, "1000");
                 case SMALL -> new RequestTrial(node.server, "small");
                 case FETCH -> new RequestTrial(node.server, "fetch");
-                case POST -> new PostTrial(node.url);
+                case POST -> new WrkTrial(node.url, "post");
+                case KEYED_POST -> new WrkTrial(node.url, "keyed");
+                case PUT -> new WrkTrial(node.url, "put");
+                case GET -> new WrkTrial(node.url, "get");
+                case OFFSET -> new WrkTrial(node.url, "offset");
+                case JOB -> new WrkTrial(node.url, "job");
                 case REPLAY -> new ReplayTrial(node.server, node.directory);
                 case UNEVEN ->
                         new UnevenSyncTrial(KEYED.on(node), node.directory.resolve("uneven"));
@@ -85,7 +95,7 @@ public final class RegressionCheck {
         System.out.println("|---|---:|---:|---:|---:|---|");
         boolean hasFailed = false;
         for (String name : options.text("loads").split(",", -1)) {
-            Load load = Load.valueOf(name.toUpperCase(Locale.ROOT));
+            Load load = Load.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
             List<Pair> pairs =
                     measure(load, load.on(node(options, "this")), load.on(node(options, "other")));
             var comparison = load.compare(pairs);
