@@ -20,4 +20,6 @@ fill_topics() { # URL, the ids of their replicas, the leader's first
   fill_topic "$1" "$2" events 1 delete
   fill_topic "$1" "$2" jobs "$RECORDS" delete
   fill_topic "$1" "$2" settings "$KEYS" compact '&key_from=/id'
+  # A node's first queue can take longer than a round, and the queues of later rounds would pile up behind it.
+  curl -fsS -o /dev/null "${curl_options[@]}" --retry 10 --retry-all-errors -X POST "$1/topics/jobs/queues/first/receive?limit=1&wait=20s"
 }
