@@ -129,7 +129,8 @@ record ProduceTarget(
         properties.put("enable.idempotence", acks.equals("all") || acks.equals("-1"));
         properties.put("compression.type", compression);
         properties.putIfAbsent("linger.ms", 5);
-        properties.putIfAbsent("batch.size", Math.min(batchSizeBytes(), batchBytesMax));
+        properties.putIfAbsent(
+                "batch.size", Math.min(batchSizeBytes(acks, compression), batchBytesMax));
         // With more, a retry after a failover can be older than the batches that the log remembers.
         properties.putIfAbsent("max.in.flight.requests.per.connection", 1);
         // The producer compares an upper estimate of a record's size with these limits.
@@ -143,10 +144,12 @@ record ProduceTarget(
 
     /**
      * One request is in flight, with one batch of each partition, so few partitions need large
-     * batches to fill it.
+     * batches to fill it. Only a response lets the producer split a batch that exceeds an unknown
+     * limit, and a compressed batch is already several times larger for its readers.
      */
-    private int batchSizeBytes() {
-        return Math.max(128 << 10, (512 << 10) / Math.max(1, partitionCount));
+    private int batchSizeBytes(String acks, String compression) {
+        boolean mayBeLarge = !acks.equals("0") && compression.equals("none");
+        return Math.max(128 << 10, mayBeLarge ? (512 << 10) / Math.max(1, partitionCount) : 0);
     }
 
     /**

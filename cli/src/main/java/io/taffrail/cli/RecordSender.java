@@ -4,12 +4,14 @@ import io.taffrail.cli.command.CommandFailure;
 import java.time.Duration;
 import java.util.Properties;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,9 @@ final class RecordSender implements ProduceSender {
      * short lines would keep the collector busier than the producer.
      */
     private static final int UNACKNOWLEDGED_MAX = 1 << 15;
+
+    /** A full window can wait for a batch that is not full, and so for {@code linger.ms}. */
+    private static final long FLUSH_AFTER_MS = 20;
 
     private final Semaphore window = new Semaphore(UNACKNOWLEDGED_MAX);
     private final KafkaProducer<byte[], byte[]> producer;
@@ -38,8 +43,8 @@ final class RecordSender implements ProduceSender {
 
     @Override
     public void send(ProducerRecord<byte[], byte[]> record) {
-        window.acquireUninterruptibly();
         try {
+            awaitRoom();
             if (failure.get() == null) {
                 producer.send(record, this::onCompletion);
                 sent++;
@@ -49,6 +54,16 @@ final class RecordSender implements ProduceSender {
             failure.compareAndSet(null, e);
         }
         requireNoFailure();
+    }
+
+    private void awaitRoom() {
+        try {
+            while (!window.tryAcquire(FLUSH_AFTER_MS, TimeUnit.MILLISECONDS)) {
+                producer.flush();
+            }
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
     }
 
     private void onCompletion(@Nullable RecordMetadata metadata, @Nullable Exception failed) {
