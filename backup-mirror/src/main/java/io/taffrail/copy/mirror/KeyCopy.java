@@ -88,7 +88,7 @@ final class KeyCopy {
         progress.keySet().retainAll(names);
         ends.entrySet().removeIf(each -> each.getValue() == progressOf(each.getKey()).offset);
         if (ends.isEmpty()) {
-            return beforeOpenClaims(round);
+            return beforeOpenClaims(round, image);
         }
         List<String> problems = records.await();
         if (isDryRun || !problems.isEmpty()) {
@@ -104,7 +104,7 @@ final class KeyCopy {
         for (var end : ends.entrySet()) {
             copy(end.getKey(), end.getValue(), partitions);
         }
-        return beforeOpenClaims(round);
+        return beforeOpenClaims(round, image);
     }
 
     /** Another process can be further. */
@@ -116,9 +116,10 @@ final class KeyCopy {
         return known;
     }
 
-    private Round beforeOpenClaims(Round round) {
+    private Round beforeOpenClaims(Round round, MetadataImage source) {
         long upToMs = round.copiedUpToMs();
         for (Progress each : progress.values()) {
+            each.claims.removeOlderThan(round.copiedUpToMs() - retentionMs(source));
             upToMs = Math.min(upToMs, each.claims.firstTimeMs() - 1);
         }
         return new Round(upToMs, round.problems());

@@ -35,6 +35,11 @@ final class OpenClaims {
         byId.values().removeIf(claim -> claim.offset() < offset);
     }
 
+    /** An owner does not read expired claims, and so never ends them. */
+    void removeOlderThan(long timeMs) {
+        byId.values().removeIf(claim -> claim.timeMs() < timeMs);
+    }
+
     /** The offset of the oldest claim, or the largest number if there is none. */
     long firstOffset() {
         return byId.values().stream().mapToLong(Claim::offset).min().orElse(Long.MAX_VALUE);

@@ -69,6 +69,7 @@ final class IdempotencyPartition
     /** Loading may evict the keys before this offset. */
     private long keptFromOffset;
 
+    private boolean isCatchingUp;
     private boolean isClosed;
 
     IdempotencyPartition(
@@ -208,6 +209,14 @@ final class IdempotencyPartition
     /** Removes expired keys. The topic's retention deletes their entries. */
     void expire() {
         log.firstSince(sinceMs(), table::removeBefore);
+    }
+
+    /** Finds a claim that arrived late, and that no later write would find. */
+    void catchUp() {
+        if (!isCatchingUp && log.position() > 0) {
+            isCatchingUp = true;
+            log.findEnd(end -> readTo(end, () -> isCatchingUp = false));
+        }
     }
 
     /** The time before which keys have expired. A retention of -1 means no limit. */

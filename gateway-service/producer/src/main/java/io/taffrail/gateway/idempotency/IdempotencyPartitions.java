@@ -132,6 +132,7 @@ public final class IdempotencyPartitions {
 
     private void expire() {
         owned.values().forEach(IdempotencyPartition::expire);
+        owned.values().forEach(IdempotencyPartition::catchUp);
         // Reloads incomplete partitions, whose keys may all fit now that some have expired.
         owned.replaceAll((partition, keyPartition) -> {
             if (!keyPartition.isIncomplete()) {

@@ -7,20 +7,26 @@ import static io.taffrail.gateway.idempotency.Gateways.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.clusterclient.MemoryTransactions.Committed;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.wire.AppendIfResponse;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -217,6 +223,30 @@ class ClaimedWritesTest {
         assertThat(failure(valid)).isNull();
         assertThat(write("a").isRepeated()).isFalse();
         assertThat(stored()).containsExactly("b", "a");
+    }
+
+    @Test
+    void aClaimThatArrivesLateEndsWithoutAnotherWrite() {
+        write("before");
+        gateways.runFor(100);
+        var id = new ProducerIdentity(77, (short) 0);
+        var positions = new RecordPositions(1);
+        var entry =
+                new KeyEntry(key("a", "x").key(), key("a", "x").fingerprint(), positions.toBytes());
+        UUID topicId = gateways.cluster.image().topic(ORDERS.topic()).id();
+        NewRecord claim =
+                new Claim(id, ORDERS, topicId, gateways.time.nowMs(), List.of(entry)).record(0);
+        var batch = new BatchWriter(Compression.NONE, 1 << 20);
+        batch.append(claim.timestampMs(), claim.key(), claim.value(), List.of());
+        gateways.cluster.result(
+                () -> gateways.cluster.produce(KEYS, batch.build(), ProduceAcks.ALL, 1_000));
+        long endOffset = gateways.cluster.endOffset(KEYS);
+
+        gateways.runFor(61_000);
+
+        assertThat(gateways.cluster.endOffset(KEYS))
+                .as("with a tombstone")
+                .isEqualTo(endOffset + 1);
     }
 
     @Test

@@ -29,6 +29,7 @@ final class KeyedWrites {
     static final String TOPIC = "keyed";
 
     private static final long OUTCOME_MS = 5_000;
+    private static final long EXPIRED_MS = 30 * IdempotencyTopic.RETENTION_MS;
 
     private final Router router;
     private final Logs logs;
@@ -52,8 +53,12 @@ final class KeyedWrites {
         write(false);
     }
 
-    /** Requires a healthy cluster. */
+    /** Requires a healthy cluster. It also has a claim that expired while its owner was down. */
     void writeWithClaim() {
+        var expired = new BatchWriter(Compression.NONE, Integer.MAX_VALUE);
+        byte[] id = new byte[IdempotencyTopic.CLAIM_KEY_BYTES];
+        expired.append(source.clock.nowMs() - EXPIRED_MS, id, new byte[1], List.of());
+        logs.appendCopy(partitionsOf(IdempotencyTopic.NAME).getFirst(), expired.build());
         write(true);
     }
 
