@@ -121,6 +121,21 @@ class CommittedRecordsTest {
     }
 
     @Test
+    void aReadByOffsetWaitsForTheTransactionBeforeItsRecord() throws Exception {
+        fill("location");
+        var request =
+                http.request(
+                        "GET", "/topics/location/partitions/0/records/7", BodyPublishers.noBody());
+        gateway.cluster().holdOffsets();
+        var record = HttpProbe.CLIENT.sendAsync(request, BodyHandlers.ofString());
+        await().until(() -> gateway.cluster().heldOffsetCount() > 0);
+        end("location", OPEN_PRODUCER, true);
+        gateway.cluster().releaseOffsets();
+
+        assertThat(values(record.join().body())).containsExactly("behind");
+    }
+
+    @Test
     void aMarkerDoesNotEndALongPoll() throws Exception {
         fill("waiting");
         var request =

@@ -19,7 +19,9 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.table.OpenTransactionWaiter;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +35,13 @@ final class OneRecord {
     private final PartitionReader reader;
     private final KnownSchemas schemas;
     private final RequestMemory memory;
+    private final OpenTransactionWaiter transactions;
 
     OneRecord(PartitionReader reader, KnownSchemas schemas, RequestMemory memory) {
         this.schemas = schemas;
         this.reader = reader;
         this.memory = memory;
+        this.transactions = new OpenTransactionWaiter(reader, Scheduler.SYSTEM);
     }
 
     void send(HttpCall call, TopicPartition partition, String offsetText)
@@ -48,6 +52,11 @@ final class OneRecord {
         // Off-heap, because the client may not read it.
         try (HeldBytes json = memory.hold()) {
             long missingBytes = hold(partition, offset, isolation, encoding, json, false);
+            if (missingBytes == 0
+                    && json.size() == 0
+                    && mayHaveAppeared(partition, offset, isolation)) {
+                missingBytes = hold(partition, offset, isolation, encoding, json, false);
+            }
             if (missingBytes > 0) {
                 Rejection rejection = json.reserve(missingBytes);
                 if (rejection != null) {
@@ -63,6 +72,14 @@ final class OneRecord {
             call.response().setContentLengthLong(json.size());
             json.writeTo(call.response().getOutputStream());
         }
+    }
+
+    /** An acknowledged record can follow an open transaction, which normally ends at once. */
+    private boolean mayHaveAppeared(TopicPartition partition, long offset, Isolation isolation) {
+        PartitionReader all = reader.of(Isolation.UNCOMMITTED);
+        return isolation == Isolation.COMMITTED
+                && offset < orProblem(all.offset(partition, PartitionReader.LATEST).join())
+                && orProblem(transactions.awaitEnd(partition, offset).join()).isEmpty();
     }
 
     /**
@@ -149,8 +166,8 @@ final class OneRecord {
                 + of
                 + range
                 + (isGap
-                        ? ", and this one was compacted, is a transaction marker, or belongs to an open or aborted"
-                                + " transaction"
+                        ? ", and this one was compacted, is a transaction marker, belongs to an open or aborted"
+                                + " transaction, or follows an open one"
                         : "");
     }
 }
