@@ -181,7 +181,7 @@ final class PipeChannel extends AbstractChannel {
 
     @Override
     protected void doBind(SocketAddress address) {
-        throw new UnsupportedOperationException("a pipe has its addresses from the start");
+        throw new IllegalStateException("a pipe has its addresses from the start");
     }
 
     @Override
