@@ -11,6 +11,7 @@
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>schema-formats</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>

@@ -2,7 +2,9 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Terminal;
+import io.taffrail.text.JsonScanner;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -13,11 +15,6 @@ import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * The lines that {@code produce} sends. If the first line other than a comment starts like JSON,
@@ -32,8 +29,6 @@ final class LineInput {
 
     /** Comments that are longer in total are text, so that no more of them are held back. */
     private static final int COMMENT_CHARS_MAX = 4_096;
-
-    private static final JsonFactory PARSERS = new JsonFactory();
 
     private final Predicate<String> canBeRecord;
     private final UnaryOperator<String> valueOf;
@@ -121,36 +116,40 @@ final class LineInput {
                                 .formatted(place));
     }
 
-    private static boolean isValid(String line) {
-        try (JsonParser parser = PARSERS.createParser(ObjectReadContext.empty(), line)) {
-            return parser.nextToken() == null || parser.skipChildren().nextToken() == null;
-        } catch (StreamConstraintsException tooLargeToCheck) {
-            return true;
-        } catch (JacksonException e) {
-            return false;
-        }
+    private static boolean isValid(String value) {
+        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+        return JsonScanner.isJson(bytes, 0, bytes.length)
+                || JsonScanner.skipSpace(bytes, 0, bytes.length) == bytes.length
+                // It is too deep to check.
+                || Nesting.of(value).depthMax() > JsonScanner.DEPTH_MAX;
     }
 
     /** Whether the line starts a JSON value that continues on the next line. */
     private static boolean isUnclosed(String line) {
-        if (!JSON_START.matcher(line).lookingAt()) {
-            return false;
-        }
-        int depth = 0;
-        boolean isInString = false;
-        boolean isEscaped = false;
-        for (int i = 0; i < line.length(); i++) {
-            char each = line.charAt(i);
-            if (each == '"' && !isEscaped) {
-                isInString = !isInString;
-            } else if (!isInString && (each == '{' || each == '[')) {
-                depth++;
-            } else if (!isInString && (each == '}' || each == ']') && --depth == 0) {
-                return false;
+        return JSON_START.matcher(line).lookingAt() && !Nesting.of(line).isClosed();
+    }
+
+    /** The brackets of a line's first value. */
+    private record Nesting(int depthMax, boolean isClosed) {
+
+        static Nesting of(String line) {
+            int depth = 0;
+            int depthMax = 0;
+            boolean isInString = false;
+            boolean isEscaped = false;
+            for (int i = 0; i < line.length(); i++) {
+                char each = line.charAt(i);
+                if (each == '"' && !isEscaped) {
+                    isInString = !isInString;
+                } else if (!isInString && (each == '{' || each == '[')) {
+                    depthMax = Math.max(depthMax, ++depth);
+                } else if (!isInString && (each == '}' || each == ']') && --depth == 0) {
+                    return new Nesting(depthMax, true);
+                }
+                isEscaped = each == '\\' && !isEscaped;
             }
-            isEscaped = each == '\\' && !isEscaped;
+            return new Nesting(depthMax, false);
         }
-        return true;
     }
 
     private static ProgressBar progress() {

@@ -1,6 +1,6 @@
 package io.taffrail.bench.jmh;
 
-import io.taffrail.gateway.json.JsonScanner;
+import io.taffrail.text.JsonScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;

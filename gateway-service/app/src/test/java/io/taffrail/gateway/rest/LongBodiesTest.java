@@ -3,8 +3,8 @@ package io.taffrail.gateway.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.text.JsonScanner;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;

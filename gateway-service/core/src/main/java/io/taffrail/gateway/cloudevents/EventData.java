@@ -1,9 +1,9 @@
 package io.taffrail.gateway.cloudevents;
 
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.json.JsonScanner;
-import io.taffrail.gateway.json.Utf8;
 import io.taffrail.schema.format.DataType;
+import io.taffrail.text.JsonScanner;
+import io.taffrail.text.Utf8;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

@@ -2,12 +2,12 @@ package io.taffrail.gateway.cloudevents;
 
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.json.Utf8;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.LastHeader;
 import io.taffrail.schema.format.DataType;
+import io.taffrail.text.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.cloudevents;
 
-import io.taffrail.gateway.json.Utf8;
+import io.taffrail.text.Utf8;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.filter;
 
-import io.taffrail.gateway.json.JsonScanner;
+import io.taffrail.text.JsonScanner;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;

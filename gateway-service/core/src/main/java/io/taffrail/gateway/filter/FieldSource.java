@@ -2,9 +2,9 @@ package io.taffrail.gateway.filter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.JsonText;
-import io.taffrail.gateway.json.Utf8;
+import io.taffrail.text.JsonScanner;
+import io.taffrail.text.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.filter;
 
-import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.JsonText;
+import io.taffrail.text.JsonScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

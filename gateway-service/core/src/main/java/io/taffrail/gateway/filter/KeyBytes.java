@@ -1,7 +1,7 @@
 package io.taffrail.gateway.filter;
 
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.json.Utf8;
+import io.taffrail.text.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

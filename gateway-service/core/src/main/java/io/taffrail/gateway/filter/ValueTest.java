@@ -1,10 +1,10 @@
 package io.taffrail.gateway.filter;
 
 import io.taffrail.gateway.filter.Condition.ValueAt;
-import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.JsonText;
 import io.taffrail.schema.format.FieldQuery;
 import io.taffrail.schema.format.FieldQuery.Kind;
+import io.taffrail.text.JsonScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.json;
 
+import io.taffrail.text.JsonScanner;
+import io.taffrail.text.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.json;
 
+import io.taffrail.text.JsonScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;

@@ -2,6 +2,7 @@ package io.taffrail.gateway.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.text.JsonScanner;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonFault;
-import io.taffrail.gateway.json.JsonScanner;
+import io.taffrail.text.JsonScanner;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;

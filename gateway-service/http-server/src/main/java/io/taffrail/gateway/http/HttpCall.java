@@ -2,10 +2,10 @@ package io.taffrail.gateway.http;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.json.Utf8;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.text.Utf8;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

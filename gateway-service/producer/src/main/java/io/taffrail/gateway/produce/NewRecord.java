@@ -1,6 +1,5 @@
 package io.taffrail.gateway.produce;
 
-import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.schema.DataEncoder;
 import io.taffrail.gateway.schema.DataOrigin;
 import io.taffrail.gateway.schema.StoredKeys.StoredKey;
@@ -10,6 +9,7 @@ import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaIdPrefix;
 import io.taffrail.schema.format.DataType;
+import io.taffrail.text.JsonScanner;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

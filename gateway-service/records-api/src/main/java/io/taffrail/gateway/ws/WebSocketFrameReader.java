@@ -3,7 +3,7 @@ package io.taffrail.gateway.ws;
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.json.Utf8;
+import io.taffrail.text.Utf8;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.dashboard.sample;
 
 import io.taffrail.gateway.dashboard.sample.KeyViews.KeyShare;
-import io.taffrail.gateway.json.Utf8;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.text.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.taffrail.gateway.json;
+package io.taffrail.text;
 
 /**
  * Finds the end of a JSON value in a byte array and strictly validates it (RFC 8259), without
@@ -8,10 +8,10 @@ package io.taffrail.gateway.json;
 public final class JsonScanner {
 
     /** Deeper nesting counts as invalid, so that no record can exhaust the stack of a reader. */
-    static final int DEPTH_MAX = 256;
+    public static final int DEPTH_MAX = 256;
 
     /** The result of {@link #faultAt} for valid JSON. */
-    static final int NONE = -1;
+    public static final int NONE = -1;
 
     private JsonScanner() {}
 
@@ -24,7 +24,7 @@ public final class JsonScanner {
      * The position of the first error, {@code to} if the text ends too early, or -1 if the range is
      * one JSON value.
      */
-    static int faultAt(byte[] bytes, int from, int to) {
+    public static int faultAt(byte[] bytes, int from, int to) {
         int end = endOfValue(bytes, skipSpace(bytes, from, to), to);
         if (end < 0) {
             return ~end;

@@ -1,4 +1,4 @@
-package io.taffrail.gateway.json;
+package io.taffrail.text;
 
 /** Checks UTF-8 as Unicode defines it: no overlong forms, no surrogates, nothing above U+10FFFF. */
 public final class Utf8 {
@@ -31,7 +31,7 @@ public final class Utf8 {
     }
 
     /** The position after the character that begins with this non-ASCII byte, or -1. */
-    static int endOfCharacter(byte[] b, int at, int to) {
+    public static int endOfCharacter(byte[] b, int at, int to) {
         int lead = b[at] & 0xff;
         int length = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : 2;
         if (lead < 0xc2 || lead > 0xf4 || to - at < length) {
