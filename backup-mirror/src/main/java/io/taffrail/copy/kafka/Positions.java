@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Positions {
 
     private static final short OFFSET_TYPE_MAX = 1;
-    private static final int QUEUE_STATE_VERSION = 0;
+    private static final int QUEUE_STATE_VERSION_MAX = 1;
 
     public record OffsetKey(String group, String topic, int partition) {}
 
@@ -92,8 +92,9 @@ public final class Positions {
         ByteBuffer bytes = ByteBuffer.wrap(snapshot);
         var in = new FieldReader(bytes);
         var out = new FieldWriter();
-        requireVersion(in.u8());
-        out.u8(QUEUE_STATE_VERSION);
+        int version = in.u8();
+        requireVersion(version);
+        out.u8(version);
         out.number(in.number());
         out.number(Math.min(in.number(), endOffset));
         in.list(() -> List.of(in.number(), in.number()));
@@ -103,7 +104,7 @@ public final class Positions {
     }
 
     private static void requireVersion(int version) {
-        if (version != QUEUE_STATE_VERSION) {
+        if (version > QUEUE_STATE_VERSION_MAX) {
             throw new CopyException(
                     "Queue state of version %d is not supported. Upgrade Taffrail.", version);
         }

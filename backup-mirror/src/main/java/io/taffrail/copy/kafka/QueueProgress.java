@@ -2,7 +2,9 @@ package io.taffrail.copy.kafka;
 
 import io.taffrail.kernel.metadata.FieldReader;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The part of a queue's state in one partition that workers change. It is equal for a state and its
@@ -10,8 +12,9 @@ import java.util.List;
  *
  * @param finished how many records were accepted, dead-lettered or discarded
  * @param unfinished in offset order. The last has no end
+ * @param backlogs by the hash of a key, the offset from which its records are unfinished too
  */
-public record QueueProgress(long finished, List<Range> unfinished) {
+public record QueueProgress(long finished, List<Range> unfinished, Map<Long, Long> backlogs) {
 
     private static final int IS_DELAYED = 1;
     private static final int IS_DEAD_LETTER = 2;
@@ -22,7 +25,9 @@ public record QueueProgress(long finished, List<Range> unfinished) {
     /** A queue that was reset to the offset. */
     public static QueueProgress startingAt(long offset, long logStartOffset) {
         return new QueueProgress(
-                0, List.of(new Range(Math.max(offset, logStartOffset), Long.MAX_VALUE, 0, false)));
+                0,
+                List.of(new Range(Math.max(offset, logStartOffset), Long.MAX_VALUE, 0, false)),
+                Map.of());
     }
 
     /**
@@ -55,9 +60,20 @@ public record QueueProgress(long finished, List<Range> unfinished) {
                     (flags & IS_DEAD_LETTER) != 0);
         }
         add(ranges, Math.max(frontier, logStartOffset), Long.MAX_VALUE, 0, false);
-        return new QueueProgress(finished, List.copyOf(ranges));
+        Map<Long, Long> backlogs = new HashMap<>();
+        long backlogStart = 0;
+        for (int left = in.hasMore() ? in.integer() : 0; left > 0; left--) {
+            long key = in.fixed64();
+            backlogStart += in.number();
+            in.number();
+            if (Math.max(backlogStart, logStartOffset) < frontier) {
+                backlogs.put(key, Math.max(backlogStart, logStartOffset));
+            }
+        }
+        return new QueueProgress(finished, List.copyOf(ranges), Map.copyOf(backlogs));
     }
 
+    /** For a queue without backlogs. */
     public boolean isUnfinished(long offset) {
         return unfinished.stream()
                 .anyMatch(range -> range.startOffset() <= offset && offset < range.endOffset());

@@ -17,6 +17,7 @@ import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.PassiveMode;
+import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -66,6 +67,7 @@ final class Queue {
     private final QueueWrites writes;
     private final QueueMemory memory;
     private final EarliestTimer timer;
+    private final BacklogReader backlogs = new BacklogReader(this);
     private final QueueGauge gauge = new QueueGauge();
     private final DeliveryDelay delay = new DeliveryDelay();
     private final Deque<QueueFetch> waiting = new ArrayDeque<>();
@@ -202,10 +204,17 @@ final class Queue {
         if (!waiting.isEmpty()) {
             remoteFailure = null;
         }
+        long nowMs = ports.stopwatchMs();
+        if (isInUse(nowMs) && state.canAcquire()) {
+            backlogs.advance(nowMs);
+        }
         while (!waiting.isEmpty() && serve(waiting.element())) {
             waiting.remove();
         }
-        long nowMs = ports.stopwatchMs();
+        nowMs = ports.stopwatchMs();
+        if (isInUse(nowMs) && state.canAcquire() && state.hasDueBacklog()) {
+            timer.at(backlogs.nextMs(nowMs), nowMs);
+        }
         while (!isScanning && !afterScan.isEmpty() && !awaitsDownload(afterScan.element(), nowMs)) {
             afterScan.remove().done.run();
         }
@@ -270,6 +279,12 @@ final class Queue {
 
     boolean hasMemory() {
         return memory.remainingCapacity(state) > 0;
+    }
+
+    /** A log whose reads neither wait for the disk nor download anything. */
+    ReadableLog cachedLog() {
+        return new NonBlockingLog(
+                partition.id(), TieredLog.cachedOnly(view.records()), view.log(), onLoaded);
     }
 
     QueueScan scan(ReadableLog log) {
@@ -372,8 +387,18 @@ final class Queue {
         if (options == null) {
             return true;
         }
+        if (fetch.isFromMember && state.settings().isFiltered()) {
+            fetch.fail(key, ShareConfigs.filteredGroup(key.group()));
+            return true;
+        }
         // A change of the ordering reloads the queue once its writes are done.
         if (isOrderingChanged || !state.canAcquire() || deliveryRejection() != null) {
+            endTurn();
+            return false;
+        }
+        QueueRate rate = queues.rate(key);
+        if (rate != null && rate.available(ports.stopwatchMs()) == 0) {
+            timer.at(rate.nextMs(), ports.stopwatchMs());
             endTurn();
             return false;
         }
@@ -383,13 +408,7 @@ final class Queue {
         }
         int members = Math.max(1, lastFetchMs.size());
         QueueSettings settings = state.settings();
-        QueueScan scan =
-                scan(
-                        new NonBlockingLog(
-                                partition.id(),
-                                TieredLog.cachedOnly(view.records()),
-                                view.log(),
-                                onLoaded));
+        QueueScan scan = scan(cachedLog());
         QueueDelivery delivery = null;
         try {
             if (scan.prepare(
@@ -401,7 +420,11 @@ final class Queue {
                     fetch.expire();
                     return true;
                 }
-                delivery = new QueueDelivery(state.begin(options, members), new ArrayList<>());
+                AcquireOptions allowed =
+                        rate == null
+                                ? options
+                                : options.limitedTo(rate.available(ports.stopwatchMs()));
+                delivery = new QueueDelivery(state.begin(allowed, members), new ArrayList<>());
                 scan.collect(
                         delivery,
                         options.bytesMax(),
@@ -461,6 +484,7 @@ final class Queue {
                 downloads.onScant(key);
             }
         }
+        countRate(delivery.acquired().records());
         // A gateway receives only a part of a large batch.
         deliver(
                 fetch,
@@ -468,6 +492,13 @@ final class Queue {
                 delivery,
                 fetch.isFromMember ? delivery.sizeBytes() : (int) scan.acquiredBytes());
         return true;
+    }
+
+    /** A negative count returns records that no worker has received. */
+    void countRate(int records) {
+        if (queues.rate(key) instanceof QueueRate rate) {
+            rate.spend(records, ports.stopwatchMs());
+        }
     }
 
     /** A worker on a WebSocket only waits. */
@@ -478,7 +509,7 @@ final class Queue {
         }
     }
 
-    private void requestDownload(long offset) {
+    void requestDownload(long offset) {
         downloads = queues.downloads(key);
         downloads.onMissed(
                 key,
@@ -557,6 +588,7 @@ final class Queue {
     }
 
     void returnUndelivered(String holder, QueueDelivery delivery) {
+        countRate(-delivery.acquired().records());
         delivery.acquired()
                 .returns()
                 .forEach(each -> state.applyToHeld(holder, each, ports.stopwatchMs()));
@@ -611,6 +643,30 @@ final class Queue {
         } catch (UnreadableMetadata e) {
             return QueueResult.failed(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
         }
+    }
+
+    /**
+     * Makes the records from an offset on unfinished again. Unlike a reset, it finishes none.
+     *
+     * @param keyHash null for all records
+     * @param offset negative only ends the key's delays
+     */
+    QueueResult rewind(long offset, @Nullable Long keyHash) {
+        long from = offset < 0 ? SharePartition.NONE : Math.max(offset, view.startOffset());
+        if (keyHash != null) {
+            rewinds++;
+            return state.rewindKey(keyHash, from);
+        }
+        if (from == SharePartition.NONE || from >= state.frontier()) {
+            return QueueResult.UNCHANGED;
+        }
+        noteChange();
+        return replace(
+                state.snapshot(
+                                view.log().leaderEpochs(),
+                                ports.stopwatchMs(),
+                                ports.clock().nowMs())
+                        .before(from));
     }
 
     QueueResult redrive(long offset) {
@@ -675,6 +731,9 @@ final class Queue {
     private @Nullable String problem() {
         if (remoteFailure != null && !isScanning) {
             return remoteFailure.message();
+        }
+        if (backlogs.problem() != null) {
+            return backlogs.problem();
         }
         boolean isStalled =
                 needsRecords()

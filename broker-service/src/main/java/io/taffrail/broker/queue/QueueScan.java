@@ -1,6 +1,7 @@
 package io.taffrail.broker.queue;
 
 import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.broker.queue.state.BacklogPass;
 import io.taffrail.broker.queue.state.QueueSettings;
 import io.taffrail.broker.queue.state.SharePartition;
 import io.taffrail.broker.storage.read.AbortedBatches;
@@ -23,6 +24,7 @@ final class QueueScan {
     /** Limits how long one pass occupies the partition's loop. */
     private static final int WORK_BYTES_MAX = 8 << 20;
 
+    private static final int BACKLOG_WORK_BYTES_MAX = 512 << 10;
     private static final int HEADER_WORK_BYTES = 1 << 10;
 
     /** With ordering per key, a batch is not decoded for fewer records. */
@@ -84,7 +86,7 @@ final class QueueScan {
                     return false;
                 }
                 examine();
-            } else if (state.ready() >= wanted || !admitAhead()) {
+            } else if (state.ready() - state.lateReady() >= wanted || !admitAhead()) {
                 break;
             }
         }
@@ -126,10 +128,31 @@ final class QueueScan {
         }
     }
 
+    /** Tracks the next records of keys whose backlog is due. */
+    void readBacklogs() throws IOException {
+        BacklogPass pass = state.beginBacklogPass(affordable);
+        try {
+            while (pass.wantsMore()
+                    && workBytes < BACKLOG_WORK_BYTES_MAX
+                    && cursor.moveTo(pass.position())) {
+                workBytes += HEADER_WORK_BYTES;
+                if (!hasNothingToDeliver()) {
+                    cursor.forEachRecord(record -> {
+                        workBytes += record.recordBytes();
+                        pass.onRecord(record.offset(), record.hasKey() ? KeyHash.of(record) : null);
+                    });
+                }
+                pass.skipTo(batch.nextOffset());
+            }
+        } finally {
+            pass.end();
+        }
+    }
+
     /** Fills the delivery. Even after an exception, it lists all records that were locked. */
     void collect(QueueDelivery delivery, int bytesMax, boolean needsOneBatch, BatchLimit limit)
             throws IOException {
-        long next = 0;
+        long next = state.deliveryStart(delivery.acquired().wanted());
         long bytes = 0;
         while (delivery.acquired().wantsMore() && (bytes == 0 || !isInterrupted())) {
             long offset = state.firstReady(delivery.acquired(), next);

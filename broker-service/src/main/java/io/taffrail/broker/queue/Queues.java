@@ -13,6 +13,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicQueues;
 import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.records.DeadLetter;
@@ -70,6 +71,9 @@ public final class Queues {
     /** For each group and topic that has needed object storage. */
     private final Map<QueueKey, DownloadTurns<QueueKey>> downloads = new ConcurrentHashMap<>();
 
+    /** For each group and topic that has a rate limit. */
+    private final Map<QueueKey, QueueRate> rates = new ConcurrentHashMap<>();
+
     private final Partitions partitions;
     private final StateStore store;
     private final LongAdder delivered = new LongAdder();
@@ -89,6 +93,10 @@ public final class Queues {
         store.onMetadata(!image.hasSameTopics(followed));
         Predicate<Queue> isAffected = affectedBy(followed, image);
         followed = image;
+        rates.keySet()
+                .removeIf(key ->
+                        image.topic(key.topicId()) == null
+                                || settings(key.group()).rateLimit() == 0);
         for (Queue queue : open.values()) {
             if (!queue.isAsleep() || isAffected.test(queue)) {
                 queue.partition.loop().execute(queue::step);
@@ -127,6 +135,20 @@ public final class Queues {
     DownloadTurns<QueueKey> downloads(QueueKey key) {
         return downloads.computeIfAbsent(
                 key.wholeTopic(), _ -> new DownloadTurns<>(ports::stopwatchMs));
+    }
+
+    /** Null if the queue has no limit. */
+    @Nullable QueueRate rate(QueueKey key) {
+        double limit = settings(key.group()).rateLimit();
+        if (limit == 0 || !(image().topic(key.topicId()) instanceof TopicImage topic)) {
+            return null;
+        }
+        return rates.compute(
+                key.wholeTopic(),
+                (_, known) ->
+                        known != null && known.limit() == limit && known.topic().equals(topic)
+                                ? known
+                                : QueueRate.of(topic, limit, ports.localId(), known));
     }
 
     void onClosed(Queue queue) {
@@ -206,7 +228,9 @@ public final class Queues {
                 creation,
                 queue -> {
                     QueueResult result = change.apply(queue);
-                    if (result.error() != null || result.counts() != null) {
+                    if (result.error() != null
+                            || result.counts() != null
+                            || result.record() != null) {
                         done.complete(result);
                     } else {
                         queue.whenStored(error ->
@@ -333,6 +357,36 @@ public final class Queues {
             case SKIP ->
                     change(key, Creation.NONE, queue -> queue.state().deadLetter(item.offset()));
             case REDRIVE -> change(key, Creation.NONE, queue -> queue.redrive(item.offset()));
+            case REWIND ->
+                    change(
+                            key,
+                            Creation.NONE,
+                            queue -> queue.rewind(item.offset(), item.keyHash()));
+            case INSPECT ->
+                    change(
+                            key,
+                            Creation.NONE,
+                            queue ->
+                                    QueueResult.of(
+                                            queue.state()
+                                                    .inspect(
+                                                            item.offset(),
+                                                            item.keyHash(),
+                                                            ports.stopwatchMs())));
+            case PASS ->
+                    change(
+                            key,
+                            Creation.NONE,
+                            queue -> {
+                                var gap =
+                                        new Acknowledgement(
+                                                item.offset(),
+                                                item.offset(),
+                                                Acknowledgement.Type.GAP);
+                                QueueResult result = settle(queue, item, gap);
+                                queue.countRate(result.equals(QueueResult.DONE) ? -1 : 0);
+                                return result;
+                            });
             case ACCEPT, RELEASE, RETURN, REJECT, RENEW -> {
                 var acknowledgement =
                         new Acknowledgement(
@@ -340,18 +394,15 @@ public final class Queues {
                                 item.offset(),
                                 Acknowledgement.Type.valueOf(command.action().name()),
                                 command.millis(),
-                                command.action() == Action.REJECT ? command.reason() : null);
-                yield change(
-                        key,
-                        Creation.NONE,
-                        queue ->
-                                queue.state()
-                                        .settle(
-                                                QueueCommand.holder(item.token()),
-                                                acknowledgement,
-                                                ports.stopwatchMs()));
+                                command.reason());
+                yield change(key, Creation.NONE, queue -> settle(queue, item, acknowledgement));
             }
         };
+    }
+
+    private QueueResult settle(Queue queue, Item item, Acknowledgement acknowledgement) {
+        return queue.state()
+                .settle(QueueCommand.holder(item.token()), acknowledgement, ports.stopwatchMs());
     }
 
     private CompletableFuture<QueueResult> describe(QueueKey key) {
@@ -367,7 +418,7 @@ public final class Queues {
                 Creation.NONE,
                 queue -> {
                     if (queue.counts(retry) instanceof QueueCounts counts) {
-                        done.complete(new QueueResult(null, false, counts));
+                        done.complete(QueueResult.of(counts));
                     }
                 },
                 error -> done.complete(QueueResult.failed(error)),

@@ -46,6 +46,9 @@ final class NewerSettingsRules {
                     Map.entry(TopicConfigs.RETENTION_DEFAULT_MS, RulesLevels.SAFE_DEFAULTS),
                     Map.entry(BackupConfigs.FORMER_TOPIC_IDS, RulesLevels.SAFE_DEFAULTS),
                     Map.entry(GroupConfigs.RETENTION_TOPICS, RulesLevels.SAFE_DEFAULTS),
+                    Map.entry(ShareConfigs.FILTER, RulesLevels.TARGETS),
+                    Map.entry(ShareConfigs.RATE_LIMIT, RulesLevels.TARGETS),
+                    Map.entry(ShareConfigs.KEY_BACKLOGS, RulesLevels.TARGETS),
                     Map.entry(PassiveMode.SETTING, RulesLevels.PASSIVE_MODE));
 
     private NewerSettingsRules() {}

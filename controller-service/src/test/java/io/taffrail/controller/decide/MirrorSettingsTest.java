@@ -107,7 +107,15 @@ class MirrorSettingsTest {
         var id = new Webhook.Id("t", "hook");
         var group = ConfigResource.group(id.group());
         var webhook =
-                new Webhook(id, new UUID(0, 1), "http://a/", 1, Caller.anonymous(""), 0, List.of());
+                new Webhook(
+                        id,
+                        new UUID(0, 1),
+                        "http://a/",
+                        1,
+                        Caller.anonymous(""),
+                        0,
+                        List.of(),
+                        Webhook.Format.PLAIN);
         given.when(
                 new ImportMetadata(
                         List.of(

@@ -38,7 +38,8 @@ class WebhookRulesTest {
                 7,
                 List.of(
                         new Webhook.Secret("whsec_new", Long.MAX_VALUE),
-                        new Webhook.Secret("whsec_old", 9)));
+                        new Webhook.Secret("whsec_old", 9)),
+                Webhook.Format.PLAIN);
     }
 
     private static ChangeAccess put(Webhook webhook, Webhook before) {

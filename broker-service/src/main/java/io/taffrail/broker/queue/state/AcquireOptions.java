@@ -21,4 +21,10 @@ public record AcquireOptions(
             String holder, int recordsMax, boolean isStrict, int bytesMax, long lockMs) {
         this(holder, recordsMax, isStrict, bytesMax, lockMs, null);
     }
+
+    /** The same fetch with a strict limit. */
+    public AcquireOptions limitedTo(int records) {
+        return new AcquireOptions(
+                holder, Math.min(records, recordsMax), true, bytesMax, lockMs, worker);
+    }
 }

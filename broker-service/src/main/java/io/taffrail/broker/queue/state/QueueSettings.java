@@ -1,5 +1,6 @@
 package io.taffrail.broker.queue.state;
 
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offsetReset null unless the group sets it
  * @param deadLetterTopic empty for none
+ * @param rateLimit in records per second and topic; 0 for none
  */
 public record QueueSettings(
         long lockMs,
@@ -28,7 +30,10 @@ public record QueueSettings(
         boolean isOrdered,
         boolean isPaused,
         String deadLetterTopic,
-        boolean copiesRecords) {
+        boolean copiesRecords,
+        boolean hasKeyBacklogs,
+        boolean isFiltered,
+        double rateLimit) {
 
     public static QueueSettings of(EffectiveConfigs configs, String group) {
         UnaryOperator<String> value = name -> ShareConfigs.value(configs, group, name);
@@ -51,7 +56,13 @@ public record QueueSettings(
                 value.apply(ShareConfigs.ORDERING).equals("key"),
                 Boolean.parseBoolean(value.apply(ShareConfigs.PAUSED)),
                 value.apply(ShareConfigs.DEAD_LETTER_TOPIC),
-                hasTopic && Boolean.parseBoolean(value.apply(ShareConfigs.DEAD_LETTER_COPY)));
+                hasTopic && Boolean.parseBoolean(value.apply(ShareConfigs.DEAD_LETTER_COPY)),
+                Boolean.parseBoolean(value.apply(ShareConfigs.KEY_BACKLOGS)),
+                !value.apply(ShareConfigs.FILTER).isEmpty(),
+                // A webhook's gateway paces the requests themselves.
+                Webhook.Id.isGroup(group)
+                        ? 0
+                        : Double.parseDouble(value.apply(ShareConfigs.RATE_LIMIT)));
     }
 
     /**

@@ -2,7 +2,6 @@ package io.taffrail.broker.queue.state;
 
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.protocol.records.KeyHash;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +31,15 @@ final class Run {
 
     // With ordering per key, a run whose key is known has one record.
     boolean isKeyUnknown;
-    @Nullable KeyHash key;
+    @Nullable Long key;
     @Nullable Run previousOfKey;
     @Nullable Run nextOfKey;
+
+    /** Whether no later record of its key is finished, so that it can join a backlog. */
+    boolean isInOrder;
+
+    /** Whether it was delayed or comes from a backlog, and so is older than its competitors. */
+    boolean isLate;
 
     Run(long first, long last, State state) {
         this.first = first;
@@ -106,6 +111,7 @@ final class Run {
     // The following changes affect the indexes of Runs, so only it may make them.
 
     void setState(State next, long nextWakeMs) {
+        isLate |= state == State.DELAYED;
         state = next;
         wakeMs = nextWakeMs;
     }
@@ -113,7 +119,7 @@ final class Run {
     /**
      * @param previous the last unfinished record of that key
      */
-    void setKey(@Nullable KeyHash known, @Nullable Run previous) {
+    void setKey(@Nullable Long known, @Nullable Run previous) {
         isKeyUnknown = false;
         key = known;
         previousOfKey = previous;
@@ -139,6 +145,8 @@ final class Run {
         rest.holder = holder;
         rest.lock = lock;
         rest.isKeyUnknown = isKeyUnknown;
+        rest.isInOrder = isInOrder;
+        rest.isLate = isLate;
         last = offset - 1;
         return rest;
     }

@@ -2,7 +2,6 @@ package io.taffrail.broker.queue.state;
 
 import io.taffrail.broker.queue.state.Run.State;
 import io.taffrail.broker.queue.state.Snapshot.Unfinished;
-import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.QueueCounts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +21,10 @@ final class Runs {
      */
     private static final long DELAY_TOLERANCE_MS = 1_000;
 
+    /** With backlogs, a key has at most this many records in memory. */
+    private static final int KEY_RECORDS_MAX = 32;
+
+    final Backlogs backlogs = new Backlogs();
     final TreeMap<Long, Run> all = new TreeMap<>();
     final TreeMap<Long, Run> ready = new TreeMap<>();
     final TreeMap<Long, Run> archiving = new TreeMap<>();
@@ -31,10 +34,11 @@ final class Runs {
                     Comparator.<Run>comparingLong(run -> run.wakeMs)
                             .thenComparingLong(run -> run.first));
 
-    private final Map<KeyHash, Run> lastOfKey = new HashMap<>();
+    private final Map<Long, Run> lastOfKey = new HashMap<>();
 
     int records;
     int readyRecords;
+    int lateReadyRecords;
     int acquiredRecords;
     int delayedRecords;
     int archivingRecords;
@@ -58,6 +62,7 @@ final class Runs {
         } else if (run.key != null) {
             run.unlink();
             lastOfKey.compute(run.key, (_, _) -> previous);
+            backlogs.setDue(run.key, previous == null);
         }
     }
 
@@ -71,10 +76,55 @@ final class Runs {
     }
 
     /** Puts a single record behind the other unfinished records of its key. */
-    void setKey(Run run, @Nullable KeyHash key) {
+    void setKey(Run run, @Nullable Long key) {
         index(run, -1);
         run.setKey(key, key == null ? null : lastOfKey.put(key, run));
         index(run, 1);
+        if (key != null) {
+            backlogs.setDue(key, false);
+        }
+    }
+
+    boolean hasKey(long key) {
+        return lastOfKey.containsKey(key);
+    }
+
+    /** The tracked records of the key, last first. */
+    List<Run> ofKey(long key) {
+        List<Run> found = new ArrayList<>();
+        for (Run run = lastOfKey.get(key); run != null; run = run.previousOfKey) {
+            found.add(run);
+        }
+        return found;
+    }
+
+    /** False if another record of the key could not be delivered soon. */
+    boolean hasRoomFor(long key) {
+        int count = 0;
+        for (Run run = lastOfKey.get(key); run != null; run = run.previousOfKey) {
+            if (++count >= KEY_RECORDS_MAX || run.state == State.DELAYED) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    void moveToBacklog(Run run, long key) {
+        remove(run);
+        backlogs.add(key, run.first, 1, !hasKey(key));
+    }
+
+    void addFromBacklog(long offset, long key) {
+        var run = new Run(offset, offset, State.AVAILABLE);
+        run.isInOrder = true;
+        run.isLate = true;
+        add(run);
+        setKey(run, key);
+    }
+
+    /** The lowest unfinished offset before the frontier, or else the frontier. */
+    long startOffset(long frontier) {
+        return Math.min(all.isEmpty() ? frontier : all.firstKey(), backlogs.startOffset());
     }
 
     @Nullable Run at(long offset) {
@@ -113,6 +163,7 @@ final class Runs {
             case AVAILABLE -> {
                 if (run.isNextOfItsKey()) {
                     readyRecords += size;
+                    lateReadyRecords += run.isLate ? size : 0;
                     index(ready, run, sign);
                 }
             }
@@ -155,6 +206,7 @@ final class Runs {
                     before != null
                             && before.last() + 1 == run.first
                             && before.deliveries() == deliveries
+                            && Objects.equals(before.reason(), run.reason)
                             && longestMs - shortestMs <= (shortestMs == 0 ? 0 : DELAY_TOLERANCE_MS)
                             && !before.isArchiving()
                             && !isArchiving;
@@ -208,11 +260,11 @@ final class Runs {
 
         return new QueueCounts(
                 leaderEpoch,
-                all.isEmpty() ? frontier : all.firstKey(),
+                startOffset(frontier),
                 readyRecords + unread - young,
                 acquiredRecords,
                 delayedRecords + young,
-                blockedRecords(),
+                blockedRecords() + backlogs.records,
                 archivingRecords,
                 oldestMs,
                 totals.accepted(),

@@ -10,8 +10,10 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.QueuedRecord;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,12 @@ public final class SharePartition {
 
     private static final int READ_AHEAD_KEPT_MAX = 64;
 
+    /** A delay of this length moves the later records of its key to a backlog. */
+    private static final long LONG_DELAY_MS = 1_000;
+
+    /** A backlog takes as much of a snapshot as this many records. */
+    private static final int BACKLOG_WEIGHT = 2;
+
     /** A record whose dead letter must be written. */
     public record Archiving(long offset, int deliveries, String reason) {}
 
@@ -48,6 +56,9 @@ public final class SharePartition {
     /** Whether offsets were skipped since the last delivery. */
     private boolean hasSkipped;
 
+    private boolean isTurnOfNewestRecords;
+    private boolean isTurnOfNewestBacklog;
+
     /** Drops the state of offsets that the log lost in an unclean election. */
     public SharePartition(
             Snapshot stored,
@@ -58,6 +69,14 @@ public final class SharePartition {
             long wallMs) {
         this.settings = settings;
         this.frontier = stored.validEnd(log, logEndOffset);
+        for (Snapshot.KeyBacklog each : stored.backlogs()) {
+            if (!settings.isOrdered()) {
+                // Without keys, only repeating the other records skips none.
+                frontier = Math.min(frontier, each.startOffset());
+            } else if (each.startOffset() < frontier) {
+                runs.backlogs.add(each.key(), each.startOffset(), each.records(), true);
+            }
+        }
         this.totals = stored.totals();
         long elapsedMs = Math.max(0, wallMs - stored.writtenMs());
         stored.unfinished().stream()
@@ -110,16 +129,16 @@ public final class SharePartition {
     }
 
     public long startOffset() {
-        return runs.all.isEmpty() ? frontier : runs.all.firstKey();
+        return runs.startOffset(frontier);
     }
 
     public Totals totals() {
         return totals;
     }
 
-    /** The number of unfinished records before the frontier. */
+    /** The number of unfinished records in memory, including the equivalent of the backlogs. */
     public int tracked() {
-        return runs.records;
+        return runs.records + BACKLOG_WEIGHT * runs.backlogs.size();
     }
 
     public int ready() {
@@ -127,7 +146,7 @@ public final class SharePartition {
     }
 
     public int room() {
-        return Math.max(0, settings.locksMax() + settings.waitingMax() - runs.records);
+        return Math.max(0, settings.locksMax() + settings.waitingMax() - tracked());
     }
 
     public boolean canAcquire() {
@@ -136,7 +155,9 @@ public final class SharePartition {
 
     /** Advances the frontier over records, which become available. */
     public void admit(long endOffset) {
-        runs.add(newRun(frontier, endOffset - 1, State.AVAILABLE));
+        Run run = newRun(frontier, endOffset - 1, State.AVAILABLE);
+        run.isInOrder = true;
+        runs.add(run);
         frontier = endOffset;
     }
 
@@ -148,7 +169,7 @@ public final class SharePartition {
         Long first =
                 (runs.withUnknownKey.isEmpty() ? runs.ready : runs.withUnknownKey)
                         .ceilingKey(deliveredEnd);
-        if (first != null && frontier - first > READ_AHEAD_KEPT_MAX) {
+        if (first != null && frontier - first > READ_AHEAD_KEPT_MAX && runs.backlogs.size() == 0) {
             runs.within(first, frontier - 1).reversed().forEach(runs::remove);
             frontier = first;
         }
@@ -176,6 +197,12 @@ public final class SharePartition {
             long before = runs.records - frontier;
             skip(0, logStartOffset - 1);
             long lost = before - (runs.records - frontier);
+            for (Backlogs.Backlog each : runs.backlogs.startingIn(0, logStartOffset)) {
+                long ofKey = Math.min(each.records, logStartOffset - each.startOffset);
+                lost += ofKey;
+                runs.backlogs.count(each, -ofKey);
+                runs.backlogs.advance(each, logStartOffset, frontier);
+            }
             totals = totals.plus(new Totals(0, 0, 0, lost));
             hasChanged |= lost > 0;
         }
@@ -193,7 +220,134 @@ public final class SharePartition {
 
     /** Call in offset order. Records without a key are not ordered. */
     public void setKey(long offset, @Nullable KeyHash key) {
-        runs.setKey(runs.within(offset, offset).getFirst(), key);
+        Run run = runs.within(offset, offset).getFirst();
+        if (key != null && belongsInBacklog(run, key.high())) {
+            runs.moveToBacklog(run, key.high());
+        } else {
+            runs.setKey(run, key == null ? null : key.high());
+        }
+    }
+
+    private boolean belongsInBacklog(Run run, long key) {
+        return run.state != State.ARCHIVING
+                && (runs.backlogs.contains(key, run.first)
+                        || (settings.hasKeyBacklogs() && run.isInOrder && !runs.hasRoomFor(key)));
+    }
+
+    /** Whether a key has nothing to deliver until its backlog is read. */
+    public boolean hasDueBacklog() {
+        return !runs.backlogs.due.isEmpty() && runs.withUnknownKey.isEmpty();
+    }
+
+    /**
+     * Begins at the oldest and the newest due backlog in turns. The first lets the backlogs merge,
+     * and the second keeps a short one from waiting for a long one.
+     *
+     * @param affordable how many more records fit into memory
+     */
+    public BacklogPass beginBacklogPass(int affordable) {
+        isTurnOfNewestBacklog = !isTurnOfNewestBacklog;
+        // As for other skipped offsets, the next leader may not have compacted them.
+        hasSkipped = true;
+        // Half of the room stays free for the keys without a backlog.
+        int spare = room() - (settings.locksMax() + settings.waitingMax()) / 2;
+        return new BacklogPass(
+                runs,
+                isTurnOfNewestBacklog ? runs.backlogs.due.last() : runs.backlogs.due.first(),
+                frontier,
+                Math.min(spare, affordable / 2));
+    }
+
+    /** The ready records that must not keep the queue from reading new ones. */
+    public int lateReady() {
+        return settings.hasKeyBacklogs() ? runs.lateReadyRecords : 0;
+    }
+
+    /**
+     * Where a delivery of that many records begins. Late records are the oldest, so every second
+     * delivery omits them, or the keys that recover would hold up all others.
+     */
+    public long deliveryStart(int records) {
+        isTurnOfNewestRecords = !isTurnOfNewestRecords && lateReady() > 0;
+        long start = 0;
+        int left = isTurnOfNewestRecords ? records : 0;
+        for (var each = runs.ready.descendingMap().values().iterator();
+                left > 0 && each.hasNext();
+                left--) {
+            Run run = each.next();
+            start = run.isLate ? start : run.first;
+        }
+        return start;
+    }
+
+    /**
+     * Ends the delays of a key, and makes its records from an offset on unfinished. Their locks
+     * end.
+     *
+     * @param offset {@link #NONE} for no record
+     */
+    public QueueResult rewindKey(long key, long offset) {
+        boolean hasRecords = offset != NONE && offset < frontier;
+        if (!settings.isOrdered()) {
+            return QueueResult.failed(
+                    ErrorCode.INVALID_REQUEST,
+                    "the queue does not know its keys: set %s=key"
+                            .formatted(ShareConfigs.ORDERING));
+        }
+        if (hasRecords && room() == 0 && runs.backlogs.of(key) == null) {
+            return QueueResult.failed(ErrorCode.THROTTLING_QUOTA_EXCEEDED, fullMessage());
+        }
+        // A record whose key has not been read yet may be one of them.
+        for (Run run :
+                Stream.concat(runs.ofKey(key).stream(), runs.withUnknownKey.values().stream())
+                        .toList()) {
+            if (hasRecords
+                    && !run.isKeyUnknown
+                    && run.first >= offset
+                    && run.state != State.ARCHIVING) {
+                runs.moveToBacklog(run, key);
+            } else if (run.state == State.DELAYED) {
+                runs.set(run, State.AVAILABLE, 0);
+            }
+        }
+        if (hasRecords) {
+            runs.backlogs.add(key, offset, 0, !runs.hasKey(key));
+        }
+        hasChanged = true;
+        return QueueResult.DONE;
+    }
+
+    /**
+     * @param key the upper half of the record's key hash; null if it has no key
+     */
+    public QueuedRecord inspect(long offset, @Nullable Long key, long nowMs) {
+        if (!(runs.at(offset) instanceof Run run)) {
+            boolean isBlocked =
+                    key != null
+                            && (runs.backlogs.contains(key, offset)
+                                    || (offset >= frontier && runs.hasKey(key)));
+            return QueuedRecord.of(
+                    isBlocked
+                            ? QueuedRecord.State.BLOCKED
+                            : offset < frontier
+                                    ? QueuedRecord.State.FINISHED
+                                    : QueuedRecord.State.READY);
+        }
+        return new QueuedRecord(
+                switch (run.state) {
+                    case AVAILABLE ->
+                            run.previousOfKey == null
+                                    ? QueuedRecord.State.READY
+                                    : QueuedRecord.State.BLOCKED;
+                    case DELAYED -> QueuedRecord.State.DELAYED;
+                    case ACQUIRED -> QueuedRecord.State.IN_FLIGHT;
+                    case ARCHIVING -> QueuedRecord.State.DEAD_LETTERING;
+                },
+                run.deliveries,
+                run.state == State.DELAYED || run.state == State.ACQUIRED
+                        ? Math.max(0, run.wakeMs - nowMs)
+                        : 0,
+                run.reason);
     }
 
     public long firstReady(Acquisition of, long fromOffset) {
@@ -266,6 +420,7 @@ public final class SharePartition {
                         : run.state == State.ARCHIVING;
         if (isFinished
                 && (acknowledgement.type() == Type.ACCEPT
+                        || acknowledgement.type() == Type.GAP
                         || acknowledgement.type() == Type.REJECT)) {
             return QueueResult.UNCHANGED;
         }
@@ -291,7 +446,11 @@ public final class SharePartition {
         switch (acknowledgement.type()) {
             case GAP -> runs.remove(run);
             case ACCEPT -> finish(run, new Totals(run.size(), 0, 0, 0));
-            case RELEASE -> release(run, acknowledgement.millis(), nowMs);
+            case RELEASE -> {
+                run.reason =
+                        acknowledgement.reason() == null ? run.reason : acknowledgement.reason();
+                release(run, acknowledgement.millis(), nowMs);
+            }
             case REJECT ->
                     archive(run, Objects.requireNonNullElse(acknowledgement.reason(), REJECTED));
             case RENEW ->
@@ -313,7 +472,7 @@ public final class SharePartition {
     private void release(Run run, long delayMs, long nowMs) {
         hasChanged = true;
         if (isExhausted(run)) {
-            archive(run, EXHAUSTED);
+            archive(run, run.reason == null ? EXHAUSTED : EXHAUSTED + ": " + run.reason);
         } else {
             delay(
                     run,
@@ -329,6 +488,11 @@ public final class SharePartition {
     private void delay(Run run, long delayMs, long nowMs) {
         run.release();
         runs.set(run, delayMs > 0 ? State.DELAYED : State.AVAILABLE, nowMs + delayMs);
+        if (delayMs >= LONG_DELAY_MS && settings.hasKeyBacklogs() && run.key instanceof Long key) {
+            runs.ofKey(key).stream()
+                    .takeWhile(later -> later.isInOrder && later.state == State.AVAILABLE)
+                    .forEach(later -> runs.moveToBacklog(later, key));
+        }
     }
 
     private void archive(Run run, String reason) {
@@ -447,18 +611,22 @@ public final class SharePartition {
                             ? "the dead letter of offset "
                                     + offset
                                     + " is still being written: retry"
-                            : "the queue is full with "
-                                    + runs.records
-                                    + " unfinished records: retry when some are finished");
+                            : fullMessage());
         }
         runs.add(newRun(offset, offset, State.AVAILABLE));
         hasChanged = true;
         return QueueResult.DONE;
     }
 
+    private String fullMessage() {
+        return "the queue is full with %d unfinished records: retry when some are finished"
+                .formatted(tracked());
+    }
+
     public Snapshot snapshot(LeaderEpochs log, long nowMs, long wallMs) {
         var epochs = Snapshot.epochsBefore(frontier, log);
-        return new Snapshot(wallMs, frontier, epochs, totals, runs.unfinished(nowMs));
+        return new Snapshot(
+                wallMs, frontier, epochs, totals, runs.unfinished(nowMs), runs.backlogs.stored());
     }
 
     public Acquisition begin(AcquireOptions options, int members) {

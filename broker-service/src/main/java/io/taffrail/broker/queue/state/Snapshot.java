@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored state of a share-partition; see docs/formats/share-group-state.md.
  *
- * @param frontier every offset before it is finished unless {@code unfinished} lists it
+ * @param frontier every offset before it is finished unless {@code unfinished} lists it, or it is
+ *     in one of the {@code backlogs}
  * @param epochs the latest leader epochs of the records before the frontier, newest first
  */
 public record Snapshot(
@@ -21,19 +22,31 @@ public record Snapshot(
         long frontier,
         List<EpochStart> epochs,
         Totals totals,
-        List<Unfinished> unfinished) {
+        List<Unfinished> unfinished,
+        List<KeyBacklog> backlogs) {
 
-    private static final int VERSION = 0;
+    private static final int VERSION_PLAIN = 0;
+    private static final int VERSION_WITH_BACKLOGS = 1;
     private static final int EPOCHS_MAX = 8;
 
     /** Keeps a snapshot within one batch. Reasons beyond it are not stored. */
     private static final int REASON_CHARS_MAX = 32 * 1024;
+
+    /** A retry can last for many writes, and its next failure has a reason again. */
+    private static final int RETRY_REASON_CHARS_MAX = 2 * 1024;
 
     private static final int IS_DELAYED = 1;
     private static final int IS_ARCHIVING = 2;
     private static final int HAS_REASON = 4;
 
     public record EpochStart(int epoch, long startOffset) {}
+
+    /**
+     * The records of a key from an offset to the frontier.
+     *
+     * @param key the upper half of its hash
+     */
+    public record KeyBacklog(long key, long startOffset, long records) {}
 
     /**
      * @param delayMs from {@link Snapshot#writtenMs} until the records are due
@@ -47,7 +60,14 @@ public record Snapshot(
             @Nullable String reason) {}
 
     public static Snapshot startingAt(long offset, LeaderEpochs log, long nowMs) {
-        return new Snapshot(nowMs, offset, epochsBefore(offset, log), Totals.NONE, List.of());
+        return new Snapshot(
+                nowMs, offset, epochsBefore(offset, log), Totals.NONE, List.of(), List.of());
+    }
+
+    /** This state, except that no record from the offset on is finished. */
+    public Snapshot before(long offset) {
+        return new Snapshot(
+                writtenMs, Math.min(frontier, offset), epochs, totals, unfinished, backlogs);
     }
 
     static List<EpochStart> epochsBefore(long frontier, LeaderEpochs log) {
@@ -80,7 +100,7 @@ public record Snapshot(
 
     public byte[] toBytes() {
         var out = new FieldWriter();
-        out.u8(VERSION);
+        out.u8(backlogs.isEmpty() ? VERSION_PLAIN : VERSION_WITH_BACKLOGS);
         out.number(writtenMs);
         out.number(frontier);
         out.list(
@@ -99,8 +119,9 @@ public record Snapshot(
         long end = 0;
         int reasonChars = 0;
         for (Unfinished each : unfinished) {
-            reasonChars += each.reason == null ? 0 : each.reason.length() + 2;
-            String reason = reasonChars <= REASON_CHARS_MAX ? each.reason : null;
+            int charsMax = each.isArchiving ? REASON_CHARS_MAX : RETRY_REASON_CHARS_MAX;
+            String reason = reasonChars < charsMax ? each.reason : null;
+            reasonChars += reason == null ? 0 : reason.length() + 2;
             out.number(each.first - end);
             out.number(each.last - each.first);
             out.number(each.deliveries);
@@ -116,7 +137,32 @@ public record Snapshot(
             }
             end = each.last + 1;
         }
+        if (!backlogs.isEmpty()) {
+            writeBacklogs(out);
+        }
         return out.toBytes();
+    }
+
+    private void writeBacklogs(FieldWriter out) {
+        out.number(backlogs.size());
+        long start = 0;
+        for (KeyBacklog each : backlogs) {
+            out.fixed64(each.key);
+            out.number(each.startOffset - start);
+            out.number(each.records);
+            start = each.startOffset;
+        }
+    }
+
+    private static List<KeyBacklog> backlogs(FieldReader in) {
+        List<KeyBacklog> all = new ArrayList<>();
+        long start = 0;
+        for (int left = in.integer(); left > 0; left--) {
+            long key = in.fixed64();
+            start += in.number();
+            all.add(new KeyBacklog(key, start, in.number()));
+        }
+        return all;
     }
 
     /**
@@ -125,7 +171,7 @@ public record Snapshot(
     public static Snapshot of(byte[] bytes) {
         var in = new FieldReader(ByteBuffer.wrap(bytes));
         int version = in.u8();
-        if (version != VERSION) {
+        if (version > VERSION_WITH_BACKLOGS) {
             throw new UnreadableMetadata(
                     "share group state of version "
                             + version
@@ -137,7 +183,8 @@ public record Snapshot(
                         in.number(),
                         in.list(() -> new EpochStart(in.integer(), in.number())),
                         new Totals(in.number(), in.number(), in.number(), in.number()),
-                        unfinished(in));
+                        unfinished(in),
+                        version == VERSION_WITH_BACKLOGS ? backlogs(in) : List.of());
         in.end();
         return read;
     }

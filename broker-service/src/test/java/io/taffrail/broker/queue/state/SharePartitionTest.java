@@ -21,7 +21,8 @@ class SharePartitionTest {
     private static final LeaderEpochs LOG = LeaderEpochs.EMPTY.with(1, 0);
     private static final QueueSettings SETTINGS =
             new QueueSettings(
-                    1_000, 5, 100, 100, null, false, true, 0, 0, 0, false, false, "", false);
+                    1_000, 5, 100, 100, null, false, true, 0, 0, 0, false, false, "", false, false,
+                    false, 0);
 
     private final SharePartition state = restored(Snapshot.startingAt(0, LOG, 0), LOG, SETTINGS);
 
@@ -107,8 +108,8 @@ class SharePartitionTest {
     void aBackoffDoublesUpToItsLimitAndSurvivesAReload() {
         var settings =
                 new QueueSettings(
-                        1_000, 5, 100, 100, null, false, true, 100, 300, 0, false, false, "",
-                        false);
+                        1_000, 5, 100, 100, null, false, true, 100, 300, 0, false, false, "", false,
+                        false, false, 0);
         assertThat(IntStream.of(1, 2, 3).mapToObj(count -> settings.retryDelayMs(count, 0)))
                 .containsExactly(100L, 200L, 300L);
         state.configure(settings);
@@ -127,7 +128,7 @@ class SharePartitionTest {
         var settings =
                 new QueueSettings(
                         1_000, 5, 10_000, 0, null, false, true, 200_000, 300_000, 0, false, false,
-                        "", false);
+                        "", false, false, false, 0);
         state.configure(settings);
         state.admit(10_000);
         fetch(state, "a", 10_000, 1);
@@ -279,12 +280,13 @@ class SharePartitionTest {
     void forgottenRecordsStillWaitForTheirKey() {
         var settings =
                 new QueueSettings(
-                        1_000, 5, 100, 100, null, false, true, 0, 0, 0, true, false, "", false);
+                        1_000, 5, 100, 100, null, false, true, 0, 0, 0, true, false, "", false,
+                        false, false, 0);
         SharePartition ordered = restored(Snapshot.startingAt(0, LOG, 0), LOG, settings);
         for (long offset = 0; offset < 2; offset++) {
             ordered.admit(200);
             LongStream.range(offset, 200)
-                    .forEach(each -> ordered.setKey(each, new KeyHash(0, each % 3)));
+                    .forEach(each -> ordered.setKey(each, new KeyHash(each % 3, 0)));
             assertThat(fetch(ordered, "a", 1, 1)).containsExactly(new Range(offset, offset, 1));
             assertThat(ordered.ready()).isEqualTo(2 - offset);
 
@@ -309,7 +311,8 @@ class SharePartitionTest {
     void anOrderedDeliveryStoresTheCompactedOffsetsThatItPasses(boolean wereAdmitted) {
         var settings =
                 new QueueSettings(
-                        1_000, 5, 100, 100, null, false, true, 0, 0, 0, true, false, "", false);
+                        1_000, 5, 100, 100, null, false, true, 0, 0, 0, true, false, "", false,
+                        false, false, 0);
         SharePartition ordered = restored(Snapshot.startingAt(0, LOG, 0), LOG, settings);
         if (wereAdmitted) {
             ordered.admit(2);

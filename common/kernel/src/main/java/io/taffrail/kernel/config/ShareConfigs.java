@@ -5,6 +5,7 @@ import static io.taffrail.kernel.config.ConfigConstraint.atLeast;
 import static io.taffrail.kernel.config.ConfigConstraint.between;
 import static io.taffrail.kernel.config.ConfigConstraint.oneOf;
 import static io.taffrail.kernel.config.ConfigType.BOOLEAN;
+import static io.taffrail.kernel.config.ConfigType.DOUBLE;
 import static io.taffrail.kernel.config.ConfigType.INT;
 import static io.taffrail.kernel.config.ConfigType.LONG;
 import static io.taffrail.kernel.config.ConfigType.SHORT;
@@ -12,6 +13,8 @@ import static io.taffrail.kernel.config.ConfigType.STRING;
 
 import io.taffrail.kernel.IsoDuration;
 import io.taffrail.kernel.config.GroupConfigs.Limits;
+import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicNames;
 import java.util.List;
@@ -29,6 +32,9 @@ public final class ShareConfigs {
     public static final String DELIVERY_DELAY_MS = "share.delivery.delay.ms";
     public static final String ORDERING = "share.ordering";
     public static final String EXTENDED_RETRIES = "share.retry.extended.enable";
+    public static final String FILTER = "share.filter";
+    public static final String RATE_LIMIT = "share.rate.limit";
+    public static final String KEY_BACKLOGS = "share.key.backlog.enable";
     public static final String PAUSED = "share.paused";
     public static final String MAX_WAITING_RECORDS = "share.partition.max.waiting.records";
     public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
@@ -43,6 +49,9 @@ public final class ShareConfigs {
 
     /** The longest time for which a record can be delayed. */
     public static final long DELAY_MS_MAX = 7L * 24 * 3_600_000;
+
+    /** The highest rate limit, in records per second. */
+    public static final int RATE_LIMIT_MAX = 1_000_000;
 
     /** The longest lock that a request can specify. */
     public static final long LOCK_MS_MAX = 12L * 3_600_000;
@@ -156,6 +165,14 @@ public final class ShareConfigs {
                 : -1;
     }
 
+    /** Why a Kafka client cannot be a member of a group that has a filter. */
+    public static Rejection filteredGroup(String group) {
+        return new Rejection(
+                ErrorCode.INVALID_REQUEST,
+                "share group %s has a filter, which only HTTP and WebSocket workers apply: use another group, or remove %s"
+                        .formatted(group, FILTER));
+    }
+
     /** Why a group cannot use that dead-letter topic, based only on its name. */
     public static Optional<String> deadLetterViolation(String topic, EffectiveConfigs configs) {
         String prefix = configs.brokerValue(DEAD_LETTER_PREFIX).value().strip();
@@ -237,6 +254,24 @@ public final class ShareConfigs {
                         "none",
                         oneOf("none", "key"),
                         "With key, a record is delivered only after all earlier records of its key are finished. A change releases all locks.")
+                .with(
+                        KEY_BACKLOGS,
+                        BOOLEAN,
+                        false,
+                        any(),
+                        "With share.ordering=key, whether the records behind a slow or failing one wait in the log, and are read again later. They then do not count towards share.partition.max.waiting.records.")
+                .with(
+                        FILTER,
+                        STRING,
+                        "",
+                        any(),
+                        "The conditions that a queue's or a webhook's records must meet, as a JSON array of texts. Other records are finished without a delivery. A group with a filter rejects Kafka clients.")
+                .with(
+                        RATE_LIMIT,
+                        DOUBLE,
+                        0,
+                        between(0, RATE_LIMIT_MAX),
+                        "How many records of each topic the share group delivers per second, including retries. 0 means no limit.")
                 .with(
                         EXTENDED_RETRIES,
                         BOOLEAN,

@@ -24,6 +24,12 @@ public record RulesLevels(short min, short max) {
     /** From this level on, gateways query brokers for changed topics and for queue problems. */
     public static final short CHANGE_POLLS = 12;
 
+    /**
+     * From this level on, queues have filters, rate limits and backlogs of keys, and webhooks have
+     * headers and targets.
+     */
+    public static final short TARGETS = 12;
+
     // The levels below read stored data: a controller decides each logged command again, by the
     // rules of the level that its log had. Brokers and gateways must not use them.
 

@@ -4,18 +4,24 @@ import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.Webhook;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes a webhook. The layout is in {@code docs/formats/webhooks.md}. */
 final class WebhookCodec {
+
+    private static final int DELETED = 0;
+    private static final int PLAIN = 1;
+    private static final int WITH_FORMAT = 2;
 
     private WebhookCodec() {}
 
     static void write(FieldWriter out, Webhook.Id id, @Nullable Webhook webhook) {
         out.text(id.topic());
         out.text(id.name());
-        out.bool(webhook != null);
+        out.u8(webhook == null ? DELETED : webhook.isPlain() ? PLAIN : WITH_FORMAT);
         if (webhook == null) {
             return;
         }
@@ -29,6 +35,15 @@ final class WebhookCodec {
         out.list(creator.groups().stream().sorted().toList(), out::text);
         out.number(webhook.authorizedMs());
         writeSecrets(out, webhook.secrets());
+        if (!webhook.isPlain()) {
+            out.list(
+                    List.copyOf(new TreeMap<>(webhook.format().headers()).entrySet()),
+                    header -> {
+                        out.text(header.getKey());
+                        out.text(header.getValue());
+                    });
+            out.bool(webhook.format().isValueOnly());
+        }
     }
 
     static List<Webhook.Secret> readSecrets(FieldReader in) {
@@ -50,8 +65,12 @@ final class WebhookCodec {
 
     /** Reads the fields that follow the id. Returns null for a deletion. */
     static @Nullable Webhook read(FieldReader in, Webhook.Id id) {
-        if (!in.bool()) {
+        int kind = in.u8();
+        if (kind == DELETED) {
             return null;
+        }
+        if (kind > WITH_FORMAT) {
+            throw new UnreadableMetadata("%s has the unknown layout %d".formatted(id, kind));
         }
         return new Webhook(
                 id,
@@ -63,6 +82,14 @@ final class WebhookCodec {
                         in.text(),
                         Set.copyOf(in.list(in::text))),
                 in.number(),
-                readSecrets(in));
+                readSecrets(in),
+                kind == PLAIN ? Webhook.Format.PLAIN : readFormat(in));
+    }
+
+    private static Webhook.Format readFormat(FieldReader in) {
+        Map<String, String> headers = new TreeMap<>();
+        in.list(() -> Map.entry(in.text(), in.text()))
+                .forEach(header -> headers.put(header.getKey(), header.getValue()));
+        return new Webhook.Format(headers, in.bool());
     }
 }

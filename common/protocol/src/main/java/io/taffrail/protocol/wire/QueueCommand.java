@@ -5,6 +5,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
+import io.taffrail.protocol.records.KeyHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param millis the delay of a release, or the lock duration of a renewal; {@link #GROUP_DEFAULT}
  *     uses the group's setting
- * @param reason the reason for a rejection, for the dead letter
+ * @param reason the reason for a rejection or a release, for the dead letter
  * @param snapshots for IMPORT, the state for each item
  */
 public record QueueCommand(
@@ -55,11 +56,20 @@ public record QueueCommand(
          */
         IMPORT,
         /** Rejects the unfinished record at the item's offset, even if locked. */
-        SKIP
+        SKIP,
+        /** Finishes a locked record that no worker has received, such as one that is filtered. */
+        PASS,
+        /**
+         * Makes the records from the item's offset on unfinished. With a key, it affects only that
+         * key, ends its delays, and the offset may be -1 for no record.
+         */
+        REWIND,
+        /** Reports the state of the record at the item's offset, which has the item's key. */
+        INSPECT
     }
 
     /**
-     * @param token identifies the lock, for the actions from ACCEPT on
+     * @param token identifies the lock of a settlement, or the {@link #keyHash}
      */
     public record Item(int partition, long offset, long token) {
 
@@ -71,6 +81,15 @@ public record QueueCommand(
 
         static Item read(FieldReader in) {
             return new Item(in.integer(), in.number(), in.fixed64());
+        }
+
+        public static Item ofKey(int partition, long offset, @Nullable KeyHash key) {
+            return new Item(partition, offset, key == null ? 0 : key.high());
+        }
+
+        /** The upper half of the key's hash, or null for no key. */
+        public @Nullable Long keyHash() {
+            return token == 0 ? null : token;
         }
 
         public static Item of(int partition) {

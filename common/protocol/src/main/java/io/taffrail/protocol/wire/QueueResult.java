@@ -4,6 +4,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
+import io.taffrail.kernel.metadata.UnreadableMetadata;
 import io.taffrail.protocol.errors.ErrorTable;
 import java.util.List;
 import java.util.Objects;
@@ -15,15 +16,30 @@ import org.jspecify.annotations.Nullable;
  * @param isUnchanged whether there was nothing to do: the record was already finished or, for a
  *     redrive, was unfinished
  * @param counts the result of DESCRIBE
+ * @param record the result of INSPECT
  */
 public record QueueResult(
-        @Nullable Rejection error, boolean isUnchanged, @Nullable QueueCounts counts) {
+        @Nullable Rejection error,
+        boolean isUnchanged,
+        @Nullable QueueCounts counts,
+        @Nullable QueuedRecord record) {
 
-    public static final QueueResult DONE = new QueueResult(null, false, null);
-    public static final QueueResult UNCHANGED = new QueueResult(null, true, null);
+    private static final int HAS_COUNTS = 1;
+    private static final int HAS_RECORD = 2;
+
+    public static final QueueResult DONE = new QueueResult(null, false, null, null);
+    public static final QueueResult UNCHANGED = new QueueResult(null, true, null, null);
+
+    public static QueueResult of(QueueCounts counts) {
+        return new QueueResult(null, false, counts, null);
+    }
+
+    public static QueueResult of(QueuedRecord record) {
+        return new QueueResult(null, false, null, record);
+    }
 
     public static QueueResult failed(Rejection error) {
-        return new QueueResult(error, false, null);
+        return new QueueResult(error, false, null, null);
     }
 
     public static QueueResult failed(ErrorCode reason, String message) {
@@ -45,17 +61,26 @@ public record QueueResult(
     void write(FieldWriter out) {
         writeError(out, error);
         out.bool(isUnchanged);
-        out.bool(counts != null);
+        out.u8(counts != null ? HAS_COUNTS : record != null ? HAS_RECORD : 0);
         if (counts != null) {
             RecordFields.write(out, counts);
+        } else if (record != null) {
+            RecordFields.write(out, record);
         }
     }
 
     static QueueResult read(FieldReader in) {
+        Rejection error = readError(in);
+        boolean isUnchanged = in.bool();
+        int content = in.u8();
+        if (content > HAS_RECORD) {
+            throw new UnreadableMetadata("a queue's result has the unknown content " + content);
+        }
         return new QueueResult(
-                readError(in),
-                in.bool(),
-                in.bool() ? RecordFields.read(in, QueueCounts.class) : null);
+                error,
+                isUnchanged,
+                content == HAS_COUNTS ? RecordFields.read(in, QueueCounts.class) : null,
+                content == HAS_RECORD ? RecordFields.read(in, QueuedRecord.class) : null);
     }
 
     static void writeError(FieldWriter out, @Nullable Rejection error) {

@@ -3,8 +3,10 @@ package io.taffrail.gateway.clusterclient;
 import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.protocol.records.DeadLetter;
+import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.QueuedRecord;
 import io.taffrail.protocol.wire.WorkerSession;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -76,7 +78,7 @@ public interface WorkQueue {
      * record succeeds with {@link QueueResult#isUnchanged}. A lost lock is INVALID_RECORD_STATE,
      * and a malformed receipt INVALID_REQUEST.
      *
-     * @param action ACCEPT, RELEASE, RETURN, REJECT or RENEW
+     * @param action ACCEPT, RELEASE, RETURN, REJECT, RENEW or PASS
      * @param millis the delay of RELEASE and RETURN, the lock duration of RENEW, or {@link
      *     QueueCommand#BY_SETTING}
      */
@@ -87,6 +89,21 @@ public interface WorkQueue {
      * Moves an unfinished record to the dead letters without its receipt. False if it was finished.
      */
     CompletableFuture<CallResult<Boolean>> skip(int partition, long offset);
+
+    /**
+     * Makes the records from an offset on unfinished, in the partitions of the items.
+     *
+     * @param from with a key, only that key is affected; see {@link Action#REWIND}
+     */
+    CompletableFuture<CallResult<Done>> rewind(List<QueueCommand.Item> from);
+
+    /**
+     * @param record its position and key
+     */
+    CompletableFuture<CallResult<QueuedRecord>> inspect(QueueCommand.Item record);
+
+    /** Delivers a finished record again. False if it was unfinished. */
+    CompletableFuture<CallResult<Boolean>> resend(int partition, long offset);
 
     /**
      * One result for each partition. GROUP_ID_NOT_FOUND means that the group has not started there.

@@ -107,6 +107,15 @@ public final class RecordMatcher {
         return true;
     }
 
+    /** Whether the record is known not to match. One that does not fit its schema may match. */
+    public boolean excludes(BatchReader record) throws CorruptBatchException {
+        ByteBuffer value = record.value();
+        return !matches(record)
+                && !(value != null
+                        && values.find(value, record, false)
+                        && values.json(value, record) == value);
+    }
+
     /** The texts that every matching record contains. */
     private static List<String> texts(Condition condition) {
         return switch (condition) {

@@ -189,7 +189,8 @@ final class OperatedCluster {
                                         1,
                                         OWNER,
                                         0,
-                                        List.of(new Webhook.Secret("secret", Long.MAX_VALUE)))
+                                        List.of(new Webhook.Secret("secret", Long.MAX_VALUE)),
+                                        Webhook.Format.PLAIN)
                                 : null));
     }
 

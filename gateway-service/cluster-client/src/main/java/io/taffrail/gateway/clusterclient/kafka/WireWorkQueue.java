@@ -8,6 +8,7 @@ import io.taffrail.gateway.clusterclient.QueueLeaders;
 import io.taffrail.gateway.clusterclient.QueueSession;
 import io.taffrail.gateway.clusterclient.Receipt;
 import io.taffrail.gateway.clusterclient.WorkQueue;
+import io.taffrail.gateway.clusterclient.WorkQueue.Redriven;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
@@ -27,11 +28,13 @@ import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCommand.Item;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.QueuedRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -401,11 +404,39 @@ final class WireWorkQueue implements WorkQueue {
 
     @Override
     public CompletableFuture<CallResult<Boolean>> skip(int partition, long offset) {
-        return topic(Operation.READ, Operation.READ)
-                .thenRequest(topic -> skip(topic, new Item(partition, offset, 0)));
+        return toOne(Action.SKIP, new Item(partition, offset, 0), result -> !result.isUnchanged());
     }
 
-    private CompletableFuture<CallResult<Boolean>> skip(TopicImage topic, Item record) {
+    @Override
+    public CompletableFuture<CallResult<Boolean>> resend(int partition, long offset) {
+        return toOne(
+                Action.REDRIVE, new Item(partition, offset, 0), result -> !result.isUnchanged());
+    }
+
+    @Override
+    public CompletableFuture<CallResult<QueuedRecord>> inspect(Item record) {
+        return toOne(Action.INSPECT, record, result -> Objects.requireNonNull(result.record()));
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Done>> rewind(List<Item> from) {
+        return topic(Operation.READ, Operation.READ)
+                .thenRequest(topic ->
+                        leaders.send(QueueCommand.of(group, topic.id(), Action.REWIND, from))
+                                .thenApply(results ->
+                                        QueueResult.firstError(results) instanceof Rejection error
+                                                ? CallResult.failure(error)
+                                                : CallResult.of(Done.DONE)));
+    }
+
+    private <T> CompletableFuture<CallResult<T>> toOne(
+            Action action, Item record, Function<QueueResult, T> read) {
+        return topic(Operation.READ, Operation.READ)
+                .thenRequest(topic -> toOne(topic, action, record, read));
+    }
+
+    private <T> CompletableFuture<CallResult<T>> toOne(
+            TopicImage topic, Action action, Item record, Function<QueueResult, T> read) {
         if (topic.partition(record.partition()) == null) {
             return completedFuture(
                     CallResult.failure(
@@ -416,11 +447,11 @@ final class WireWorkQueue implements WorkQueue {
                                             record.partition(),
                                             topic.partitions().size() - 1)));
         }
-        return leaders.send(QueueCommand.of(group, topic.id(), Action.SKIP, List.of(record)))
+        return leaders.send(QueueCommand.of(group, topic.id(), action, List.of(record)))
                 .thenApply(results -> {
                     Rejection error = QueueResult.firstError(results);
                     return error == null
-                            ? CallResult.of(!results.getFirst().isUnchanged())
+                            ? CallResult.of(read.apply(results.getFirst()))
                             : CallResult.failure(error);
                 });
     }

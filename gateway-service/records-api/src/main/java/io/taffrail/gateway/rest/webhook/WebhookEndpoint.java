@@ -198,7 +198,8 @@ public final class WebhookEndpoint {
                                 ? before.secrets()
                                 : List.of(
                                         Objects.requireNonNullElseGet(
-                                                put.secret, WebhookSecrets::generate)));
+                                                put.secret, WebhookSecrets::generate)),
+                        Webhook.Format.PLAIN);
         Map<String, String> stored =
                 services.metadata().image().configs(ConfigResource.group(id.group()));
         List<ConfigChange> requested =
