@@ -504,7 +504,7 @@ components:
     filter:
       name: filter
       in: query
-      description: Search text, key=K, key_prefix=P, header.NAME=V, or a JSON Pointer with =, !=, <, <=, > or >= and a value.
+      description: Search text, key=K, key_prefix=P, header.NAME=V, or a JSON Pointer with =, !=, <, <=, > or >= and a value. For a list of values, write in (a, b) instead of =, or not in (a, b) instead of !=.
       schema: {type: array, items: {type: string}}
     search:
       name: search

@@ -79,7 +79,8 @@ final class ConsumeCommand implements Callable<Integer> {
             description =
                     "Search the topic up to its current end on a gateway. The"
                             + " expression is a text, key=K, key_prefix=P, header.NAME=V, or a"
-                            + " /json/pointer with =, !=, <, <=, > or >= and a value. If"
+                            + " /json/pointer with =, !=, <, <=, > or >= and a value. A list is"
+                            + " written as '/status in (paid, shipped)'. If"
                             + " repeated, records must match all expressions.")
     private List<String> searched = List.of();
 

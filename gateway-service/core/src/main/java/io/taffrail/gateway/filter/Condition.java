@@ -1,5 +1,7 @@
 package io.taffrail.gateway.filter;
 
+import java.util.List;
+
 /** A condition that a record must meet. Equal conditions are equal objects. */
 public sealed interface Condition {
 
@@ -20,10 +22,14 @@ public sealed interface Condition {
      */
     record ValueAt(JsonPointer pointer, Operator operator, String operand) implements Condition {}
 
+    /** The value is JSON, and has an element at the pointer that equals none of the operands. */
+    record ValueNotIn(JsonPointer pointer, List<String> operands) implements Condition {}
+
     /**
-     * Matches the operand either literally, or without its surrounding quotes, spaces or extra =.
+     * At least one must match. They have one type: the values of a list, or the readings of an
+     * operand.
      */
-    record Either(Condition literal, Condition normalized) implements Condition {}
+    record AnyOf(List<Condition> alternatives) implements Condition {}
 
     /** The key, the value or a header contains this text, ignoring case. */
     record HasText(String text) implements Condition {}

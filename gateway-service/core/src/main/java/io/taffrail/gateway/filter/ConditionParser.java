@@ -8,9 +8,12 @@ import io.taffrail.gateway.filter.Condition.ValueAt;
 import io.taffrail.gateway.json.JsonText;
 import io.taffrail.text.JsonScanner;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +35,21 @@ public final class ConditionParser {
     /** A second condition in the same text. */
     private static final Pattern JOINED =
             Pattern.compile(
-                    "(?i)[^\"']*?(\\s(and|or)\\s|&&|\\|\\|)\\s*(/|key|header\\.)[^=<>\\s]*\\s*[=<>].*");
+                    "(?i)[^\"']*?(\\s(and|or)\\s|&&|\\|\\|)\\s*(/|key|header\\.)[^=<>\\s]*(\\s*[=<>]|\\s+(not\\s+)?in\\s*[(\\[]).*");
+
+    /** Alternatives in one value, or in conditions that follow it. */
+    private static final Pattern OR = Pattern.compile("(?i)\\sor\\s|\\|\\|");
+
+    /** The rest of a field name that has brackets, and a comparison. */
+    private static final Pattern AFTER_BRACKET =
+            Pattern.compile("[^=<>)\\]]*+[)\\]][^=<>]*+[=<>].*");
+
+    private static final int VALUES_MAX = 1_000;
+
+    private static final String REPEAT =
+            "repeat the parameter for each condition, all of which must match";
+    private static final String ESCAPE =
+            "a value in double quotes must be a JSON string, in which \" and \\ are escaped with \\";
 
     private ConditionParser() {}
 
@@ -45,7 +62,7 @@ public final class ConditionParser {
         if (condition == null) {
             throw new IllegalArgumentException(
                     ("invalid %s '%s': %s; valid conditions include key=customer-1, key_prefix=customer,"
-                                    + " header.source=web, /items/0/sku=A or /total>=100; anything else is treated as search text")
+                                    + " header.source=web, /items/0/sku=A, /total>=100 or /status in (paid, shipped); anything else is treated as search text")
                             .formatted(parameter, text, advice(text)));
         }
         return condition;
@@ -58,6 +75,9 @@ public final class ConditionParser {
         if (text.isBlank() || text.equals("\"\"")) {
             return null;
         }
+        if (listOrNull(text) instanceof ValueList list) {
+            return fault(list) == null ? anyOf(list) : null;
+        }
         Expression expression = Expression.split(text);
         if (expression == null) {
             return new HasText(text);
@@ -65,12 +85,7 @@ public final class ConditionParser {
         String name = expression.name();
         String operand = expression.operand();
         boolean isEqual = expression.operator() == Operator.EQUAL;
-        boolean isCondition =
-                name.startsWith("/")
-                        || name.startsWith(HEADER)
-                        || name.equals(KEY)
-                        || name.equals(KEY_PREFIX);
-        if (isCondition && JOINED.matcher(operand).matches()) {
+        if (isName(name) && JOINED.matcher(operand).matches()) {
             return null;
         }
         if (name.equals(KEY)) {
@@ -98,6 +113,83 @@ public final class ConditionParser {
         return isMeantAsCondition ? null : new HasText(text);
     }
 
+    private static boolean isName(String name) {
+        return name.startsWith("/")
+                || name.startsWith(HEADER)
+                || name.equals(KEY)
+                || name.equals(KEY_PREFIX);
+    }
+
+    /** The list that the text is meant to be, although it may be invalid. */
+    private static @Nullable ValueList listOrNull(String text) {
+        ValueList list = ValueList.split(text);
+        if (list == null) {
+            return null;
+        }
+        if (list.isComplete()) {
+            return isName(list.name()) || WORD.matcher(list.name()).matches() ? list : null;
+        }
+        // For example /weight in (kg)>5.
+        boolean isFieldName =
+                AFTER_BRACKET
+                                .matcher(list.values().isEmpty() ? list.rest() : ")" + list.rest())
+                                .matches()
+                        && !JOINED.matcher(list.rest()).matches();
+        return isName(list.name()) && !isFieldName ? list : null;
+    }
+
+    /** The remedy for an invalid list, or null. */
+    private static @Nullable String fault(ValueList list) {
+        String name = list.name();
+        if (!list.values().isEmpty() && JOINED.matcher(list.rest()).matches()) {
+            return REPEAT;
+        }
+        if (!list.isComplete()) {
+            return "write the list as (a, b), and put a value in quotes if it is empty or has a space, a comma or a bracket";
+        }
+        if (list.values().size() > VALUES_MAX) {
+            return "the list has %d values, but the limit is %d: shorten it"
+                    .formatted(list.values().size(), VALUES_MAX);
+        }
+        if (list.values().stream().anyMatch(each -> isInQuotes(each) && unquote(each) == null)) {
+            return ESCAPE;
+        }
+        String meant = suggestedName(name);
+        if (!meant.equals(name)) {
+            return "use %s, or put the whole text in double quotes".formatted(list.with(meant));
+        }
+        return list.isNegated() && !name.startsWith("/")
+                ? "not in applies only to a JSON pointer, as != does: list the values that you want"
+                : null;
+    }
+
+    private static Condition anyOf(ValueList list) {
+        String name = list.name();
+        if (JsonPointer.parse(name) instanceof JsonPointer pointer) {
+            List<String> operands = list.values().stream().map(ConditionParser::content).toList();
+            return list.isNegated()
+                    ? new Condition.ValueNotIn(pointer, operands)
+                    : anyOf(operands.stream(), each -> new ValueAt(pointer, Operator.EQUAL, each));
+        }
+        return anyOf(
+                list.values().stream().flatMap(each -> Stream.of(each, content(each))),
+                each ->
+                        switch (name) {
+                            case KEY -> new KeyIs(each);
+                            case KEY_PREFIX -> new KeyStartsWith(each);
+                            default -> new HeaderIs(name.substring(HEADER.length()), each);
+                        });
+    }
+
+    private static Condition anyOf(Stream<String> operands, Function<String, Condition> equal) {
+        List<Condition> all = operands.distinct().map(equal).toList();
+        return all.size() == 1 ? all.getFirst() : new Condition.AnyOf(all);
+    }
+
+    private static String content(String value) {
+        return isInQuotes(value) ? Objects.requireNonNull(unquote(value)) : value;
+    }
+
     /** Keys and headers can contain quotes and spaces, so both interpretations match. */
     private static Condition either(
             Function<String, Condition> literal,
@@ -107,7 +199,7 @@ public final class ConditionParser {
         String content = isInQuotes(bare) ? unquote(bare) : bare;
         Condition first = literal.apply(operand);
         Condition second = content == null || content.isEmpty() ? first : meant.apply(content);
-        return first.equals(second) ? first : new Condition.Either(first, second);
+        return first.equals(second) ? first : new Condition.AnyOf(List.of(first, second));
     }
 
     private static boolean isQuoted(String text) {
@@ -176,20 +268,45 @@ public final class ConditionParser {
         if (text.isBlank() || text.equals("\"\"")) {
             return "specify what to search for";
         }
+        if (listOrNull(text) instanceof ValueList list) {
+            return Objects.requireNonNull(fault(list));
+        }
         Expression cut = Expression.split(text);
         if (cut != null && JOINED.matcher(cut.operand()).matches()) {
-            return "repeat the parameter for each condition, all of which must match";
+            return OR.matcher(text).find()
+                    ? "list the values of one field, as in " + asList(text)
+                    : REPEAT;
         }
         Expression expression = cut == null ? null : withSingleEquals(cut).stripped();
         if (expression != null
                 && isInQuotes(expression.operand())
                 && unquote(expression.operand()) == null) {
-            return "a value in double quotes must be a JSON string, in which \" and \\ are escaped with \\";
+            return ESCAPE;
         }
         String meant = expression == null ? null : suggestion(expression);
         String quoted = "the text in quotes, \"" + text + "\"";
         boolean isNoAdvice = meant == null || meant.equals(text);
         return isNoAdvice ? "use " + quoted : "use " + meant + ", or " + quoted;
+    }
+
+    /** The list for {@code /a=1 or /a=2}, or an example for other alternatives. */
+    private static String asList(String text) {
+        List<Expression> parts =
+                OR.splitAsStream(text)
+                        .map(Expression::split)
+                        .map(each ->
+                                each == null
+                                        ? new Expression("", Operator.EQUAL, "")
+                                        : withSingleEquals(each).stripped())
+                        .toList();
+        String name = parts.getFirst().name();
+        String list =
+                new ValueList(name, false, parts.stream().map(Expression::operand).toList(), "")
+                        .toString();
+        return parts.stream().allMatch(each -> each.equals(each.with(name, Operator.EQUAL)))
+                        && conditionOrNull(list) != null
+                ? list
+                : "/status in (paid, shipped)";
     }
 
     /** The condition that the user probably intended, or null. */
@@ -212,19 +329,24 @@ public final class ConditionParser {
         if (name.isEmpty()) {
             return null;
         }
+        String meant = suggestedName(name);
+        boolean isPointer = meant.startsWith("/");
+        likely = likely.with(meant, isPointer ? likely.operator() : Operator.EQUAL);
+        return likely.operand().isEmpty() && !meant.startsWith(HEADER)
+                ? likely + (isPointer ? "100" : "customer-1")
+                : likely.toString();
+    }
+
+    /** A valid name is unchanged. */
+    private static String suggestedName(String name) {
         if (name.equalsIgnoreCase(KEY) || name.equalsIgnoreCase(KEY_PREFIX)) {
-            String operand = likely.operand().isEmpty() ? "customer-1" : likely.operand();
-            return new Expression(name.toLowerCase(Locale.ROOT), Operator.EQUAL, operand)
-                    .toString();
+            return name.toLowerCase(Locale.ROOT);
         }
         if (name.startsWith(HEADER)) {
-            return likely.with(name.equals(HEADER) ? HEADER + "NAME" : name, Operator.EQUAL)
-                    .toString();
+            return name.equals(HEADER) ? HEADER + "NAME" : name;
         }
-        String pointer = name.startsWith("/") ? name : pointerOf(name);
         // A tilde starts an escape, so a literal one must be escaped.
-        likely = likely.with(pointer.replaceAll("~(?![01])", "~0"), likely.operator());
-        return likely.operand().isEmpty() ? likely + "100" : likely.toString();
+        return (name.startsWith("/") ? name : pointerOf(name)).replaceAll("~(?![01])", "~0");
     }
 
     /** The pointer for {@code items[0].sku}, {@code $.total} or {@code value.total}. */

@@ -14,7 +14,10 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordMatcher {
 
+    private final List<Condition> conditions;
     private final List<Anchor> anchors;
     private final List<RecordTest> tests;
     private final DataDecoder keys;
@@ -48,15 +52,13 @@ public final class RecordMatcher {
      * @param schemas the schemas that the records may use
      */
     public RecordMatcher(List<Condition> conditions, KnownSchemas schemas, String topic) {
+        this.conditions = List.copyOf(conditions);
         keys = DataDecoder.ofKeys(schemas, topic);
         values = DataDecoder.ofValues(schemas, topic);
         keyVersions =
                 conditions.stream()
-                                        .anyMatch(each ->
-                                                each instanceof KeyIs
-                                                        || each
-                                                                instanceof
-                                                                Condition.Either(KeyIs _, var _))
+                                        .flatMap(RecordMatcher::alternatives)
+                                        .anyMatch(KeyIs.class::isInstance)
                                 && KeyVersions.of(schemas, topic)
                                         instanceof CallResult.Success<KeyVersions>(var known)
                         ? known
@@ -107,13 +109,36 @@ public final class RecordMatcher {
         return true;
     }
 
-    /** Whether the record is known not to match. One that does not fit its schema may match. */
+    /**
+     * Whether the record is known not to match. A condition on a key or a value that cannot be
+     * decoded is undecided, and excludes nothing.
+     */
     public boolean excludes(BatchReader record) throws CorruptBatchException {
-        ByteBuffer value = record.value();
-        return !matches(record)
-                && !(value != null
-                        && values.find(value, record, false)
-                        && values.json(value, record) == value);
+        for (int i = 0; i < tests.size(); i++) {
+            if (!tests.get(i).holds(record) && !isUndecided(conditions.get(i), record)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isUndecided(Condition condition, BatchReader record) {
+        return switch (condition) {
+            case KeyIs _, Condition.KeyIsText _, KeyStartsWith _ ->
+                    keys.isUndecodable(record.key(), record);
+            case ValueAt _, Condition.ValueNotIn _ -> values.isUndecodable(record.value(), record);
+            case HasText _ ->
+                    keys.isUndecodable(record.key(), record)
+                            || values.isUndecodable(record.value(), record);
+            case HeaderIs _ -> false;
+            case Condition.AnyOf any -> isUndecided(any.alternatives().getFirst(), record);
+        };
+    }
+
+    private static Stream<Condition> alternatives(Condition condition) {
+        return condition instanceof Condition.AnyOf any
+                ? any.alternatives().stream()
+                : Stream.of(condition);
     }
 
     /** The texts that every matching record contains. */
@@ -129,25 +154,14 @@ public final class RecordMatcher {
                     List.of(ValueTest.withoutZeros(at.operand()));
             case ValueAt at -> List.of(at.pointer().fieldName());
             case HasText has -> List.of(has.text());
-            case Condition.Either _ -> List.of();
+            case Condition.ValueNotIn notIn -> List.of(notIn.pointer().fieldName());
+            case Condition.AnyOf _ -> List.of();
         };
     }
 
     private RecordTest test(Condition condition) {
         return switch (condition) {
-            case KeyIs is -> {
-                List<ByteBuffer> forms =
-                        KeyBytes.of(is.key()).stream().map(ByteBuffer::wrap).toList();
-                RecordTest isSame = sameKey(is.key());
-                yield record -> {
-                    // A long can also be valid under a schema, so the stored bytes match too.
-                    ByteBuffer key = record.key();
-                    return key != null
-                            && (forms.contains(key)
-                                    || forms.contains(keys.text(key, record))
-                                    || isSame.holds(record));
-                };
-            }
+            case KeyIs is -> anyKey(List.of(is));
             case Condition.KeyIsText is -> {
                 ByteBuffer wanted = utf8(is.key());
                 yield record -> wanted.equals(keys.text(record.key(), record));
@@ -166,27 +180,27 @@ public final class RecordMatcher {
                 ByteBuffer value = utf8(is.value());
                 yield record -> hasHeader(record, name, value);
             }
-            case ValueAt at -> {
-                BytesTest value = new ValueTest(at)::holds;
-                BytesTest test =
-                        at.operator() == Operator.EQUAL
-                                ? anchored(ValueTest.withoutZeros(at.operand()), false, value)
-                                : value;
-                var typed = new SchemaValueTest(at);
-                yield record -> {
-                    ByteBuffer stored = record.value();
-                    ByteBuffer json = values.json(stored, record);
-                    return json == null || json == stored
-                            ? holds(stored, test)
-                            : json.hasRemaining()
-                                    && typed.holds(values.schema().schema().codec(), json);
-                };
+            case ValueAt at -> anyValue(List.of(at));
+            case Condition.ValueNotIn(JsonPointer pointer, List<String> operands) -> {
+                RecordTest isListed =
+                        anyValue(
+                                operands.stream()
+                                        .map(each -> new ValueAt(pointer, Operator.EQUAL, each))
+                                        .toList());
+                // One of the two holds for every element, and neither for a missing one.
+                RecordTest exists =
+                        anyValue(
+                                List.of(
+                                        new ValueAt(pointer, Operator.NOT_EQUAL, ""),
+                                        new ValueAt(pointer, Operator.EQUAL, "")));
+                yield record -> exists.holds(record) && !isListed.holds(record);
             }
-            case Condition.Either either -> {
-                RecordTest literal = test(either.literal());
-                RecordTest normalized = test(either.normalized());
-                yield record -> literal.holds(record) || normalized.holds(record);
-            }
+            case Condition.AnyOf(List<Condition> all) ->
+                    switch (all.getFirst()) {
+                        case KeyIs _ -> anyKey(all.stream().map(KeyIs.class::cast).toList());
+                        case ValueAt _ -> anyValue(all.stream().map(ValueAt.class::cast).toList());
+                        default -> any(all.stream().map(this::test).toList());
+                    };
             case HasText has -> {
                 BytesTest test = anchored(has.text(), true, new TextSearch(has.text())::isIn);
                 yield record -> hasText(record, test);
@@ -194,16 +208,64 @@ public final class RecordMatcher {
         };
     }
 
-    /** A key with a schema may omit defaults, and may be stored with any version. */
-    private RecordTest sameKey(String text) {
-        List<ByteBuffer> wanted =
-                keyVersions.forms(text.getBytes(StandardCharsets.UTF_8)).stream()
-                        .map(form -> keyVersions.identity(ByteBuffer.wrap(form), null))
-                        .toList();
+    private static RecordTest any(List<RecordTest> alternatives) {
         return record -> {
-            ByteBuffer key = wanted.isEmpty() ? null : record.key();
-            return key != null && wanted.contains(keyVersions.identity(key, record));
+            for (RecordTest each : alternatives) {
+                if (each.holds(record)) {
+                    return true;
+                }
+            }
+            return false;
         };
+    }
+
+    private RecordTest anyKey(List<KeyIs> wanted) {
+        Set<ByteBuffer> forms = new HashSet<>();
+        // A key with a schema may omit defaults, and may be stored with any version.
+        Set<ByteBuffer> identities = new HashSet<>();
+        for (KeyIs each : wanted) {
+            KeyBytes.of(each.key()).forEach(form -> forms.add(ByteBuffer.wrap(form)));
+            for (byte[] form : keyVersions.forms(each.key().getBytes(StandardCharsets.UTF_8))) {
+                identities.add(keyVersions.identity(ByteBuffer.wrap(form), null));
+            }
+        }
+        return record -> {
+            // A long can also be valid under a schema, so the stored bytes match too.
+            ByteBuffer key = record.key();
+            return key != null
+                    && (forms.contains(key)
+                            || (keys.text(key, record) instanceof ByteBuffer text
+                                    && text != key
+                                    && forms.contains(text))
+                            || (!identities.isEmpty()
+                                    && identities.contains(keyVersions.identity(key, record))));
+        };
+    }
+
+    /** Decodes a value once for all comparisons. */
+    private RecordTest anyValue(List<ValueAt> comparisons) {
+        List<BytesTest> plain = comparisons.stream().map(RecordMatcher::plainValue).toList();
+        List<SchemaValueTest> typed = comparisons.stream().map(SchemaValueTest::new).toList();
+        return record -> {
+            ByteBuffer stored = record.value();
+            ByteBuffer json = values.json(stored, record);
+            for (int i = 0; i < plain.size(); i++) {
+                if (json == null || json == stored
+                        ? holds(stored, plain.get(i))
+                        : json.hasRemaining()
+                                && typed.get(i).holds(values.schema().schema().codec(), json)) {
+                    return true;
+                }
+            }
+            return false;
+        };
+    }
+
+    private static BytesTest plainValue(ValueAt at) {
+        BytesTest value = new ValueTest(at)::holds;
+        return at.operator() == Operator.EQUAL
+                ? anchored(ValueTest.withoutZeros(at.operand()), false, value)
+                : value;
     }
 
     /** Runs the test only on bytes that may contain the text. */

@@ -5,12 +5,14 @@ import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.gateway.schema.KnownSchemas.RelatedSchema;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.LastHeader;
+import io.taffrail.schema.Affinity;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaIdPrefix;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import io.taffrail.schema.format.SchemaViolation;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,6 +148,26 @@ public final class DataDecoder {
         } catch (SchemaViolation e) {
             return data;
         }
+    }
+
+    /** Whether the data names a schema that is unknown here, or that it violates. */
+    public boolean isUndecodable(@Nullable ByteBuffer data, BatchReader record) {
+        if (data == null) {
+            return false;
+        }
+        if (find(data, record, false)) {
+            return json(data, record) == data;
+        }
+        return header != null
+                || (SchemaIdPrefix.of(data, data.position(), data.limit()) != SchemaIdPrefix.NONE
+                        && !isLong(data));
+    }
+
+    /** Most longs start like a schema id, so only the topic's subject tells them apart. */
+    private boolean isLong(ByteBuffer data) {
+        return data.remaining() == Long.BYTES
+                && schemas.latest(Affinity.subject(topic, isKey))
+                        .fold(Optional::isEmpty, _ -> false);
     }
 
     /** Like {@code json}, but returns a string's content without its quotes. */

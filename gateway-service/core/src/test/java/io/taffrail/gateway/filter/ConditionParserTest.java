@@ -33,7 +33,7 @@ class ConditionParserTest {
     void quotesTurnAConditionIntoSearchText() {
         assertThat(parse("\"total=5\"")).isEqualTo(new HasText("total=5"));
         assertThat(parse("key=\"a\""))
-                .isEqualTo(new Condition.Either(new KeyIs("\"a\""), new KeyIs("a")));
+                .isEqualTo(new Condition.AnyOf(List.of(new KeyIs("\"a\""), new KeyIs("a"))));
     }
 
     @ParameterizedTest
@@ -81,7 +81,7 @@ class ConditionParserTest {
         assertThatThrownBy(() -> parse("/a=\"C:\\dir\""))
                 .hasMessageContaining("must be a JSON string");
         assertThat(parse("key==a"))
-                .isEqualTo(new Condition.Either(new KeyIs("=a"), new KeyIs("a")));
+                .isEqualTo(new Condition.AnyOf(List.of(new KeyIs("=a"), new KeyIs("a"))));
     }
 
     @ParameterizedTest
