@@ -264,6 +264,7 @@ components:
         id: {type: string}
         receipts: {type: array, maxItems: 1000, items: {type: string}}
         delay_ms: {type: integer}
+        reason: {type: string, maxLength: 500}
     RejectFrame:
       type: object
       description: Dead-letters records of a queue.

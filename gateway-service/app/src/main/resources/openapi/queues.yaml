@@ -23,6 +23,7 @@ paths:
       responses:
         '200': {description: 'The queue existed.', content: {application/json: {schema: {$ref: '#/components/schemas/WorkQueue'}}}}
         '201': {description: 'The queue is new.', content: {application/json: {schema: {$ref: '#/components/schemas/WorkQueue'}}}}
+        '409': {description: 'The request sets a filter, but the group has Kafka members.'}
     delete:
       tags: [queues]
       summary: Delete a queue
@@ -45,6 +46,7 @@ paths:
         '200': {description: 'The locked records, if any.', content: {application/json: {schema: {$ref: '#/components/schemas/WorkQueueRecords'}}}}
         '404': {description: 'No such topic, or the queue was deleted during the request.'}
         '429': {description: 'The caller has exceeded its quota.'}
+        '503': {description: 'The queue is unavailable, or its filter has excluded records for 10 seconds and more are ready. Retry.'}
   /topics/{topic}/queues/{group}/ack:
     post:
       tags: [queues]
@@ -146,6 +148,8 @@ components:
         topic: {type: string}
         group: {type: string}
         paused: {type: boolean}
+        filter: {type: [array, 'null'], items: {type: string}, description: The conditions that records must meet; null if the stored filter is invalid.}
+        rate_limit: {type: [number, 'null'], description: Records per second; null for no limit.}
         keep_unread: {type: boolean, description: Whether the topic names the group in retention.groups.}
         retention_waits: {type: boolean, description: Whether retention by time keeps its unfinished records.}
         has_dead_letter_topic: {type: boolean, description: 'If false, rejected and exhausted records are discarded.'}
@@ -183,8 +187,10 @@ components:
         problem: {type: [string, 'null']}
     WorkQueueSettings:
       type: object
-      description: A null value restores the default.
+      description: An omitted field keeps its value. A null value in configs restores the default.
       properties:
+        filter: {anyOf: [{type: string}, {type: array, items: {type: string}}], description: 'Conditions that must all match, in all topics of the group. Other records are finished without a delivery. [] removes the filter.'}
+        rate_limit: {type: number, minimum: 0, maximum: 1000000, description: 'Records per second, including retries. 0 removes the limit.'}
         keep_unread: {type: boolean, description: 'Whether a retention.ms that the topic sets itself waits for it too. Requires ALTER_CONFIGS on the topic. If omitted, nothing changes.'}
         configs: {type: object, additionalProperties: {type: [string, integer, boolean, 'null']}}
     WorkQueueReceive:
@@ -230,6 +236,7 @@ components:
       properties:
         receipts: {type: array, maxItems: 1000, items: {type: string}}
         delay_ms: {type: integer, format: int64, description: Replaces the group's retry backoff.}
+        reason: {type: string, maxLength: 500, description: The last one appears in the dead letter.}
     WorkQueueReject:
       type: object
       required: [receipts]

@@ -21,6 +21,13 @@ public interface QueueSession {
      */
     CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs, long roomBytes);
 
+    /**
+     * As above, but the records do not count towards the worker's limit. The caller settles those
+     * that exceed it before it receives again.
+     */
+    CallResult<Received> receiveBeyondLimit(
+            int recordsMax, int bytesMax, long lockMs, long roomBytes);
+
     /** Without memory for a large batch. */
     default CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs) {
         return receive(recordsMax, bytesMax, lockMs, 0);

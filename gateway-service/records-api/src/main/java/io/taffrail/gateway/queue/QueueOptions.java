@@ -49,6 +49,25 @@ public final class QueueOptions {
     }
 
     /**
+     * The change for a value of the setting itself.
+     *
+     * @throws IllegalArgumentException if it is invalid
+     */
+    public static ConfigChange filterSetting(String value) {
+        try {
+            JsonNode filter = JsonMapper.shared().readTree(value.isBlank() ? "[]" : value);
+            if (filter.isArray()) {
+                return changes(filter, null).getFirst();
+            }
+        } catch (JacksonException _) {
+            // The remedy is the same.
+        }
+        throw new IllegalArgumentException(
+                "%s is '%s': use a JSON array of conditions, such as [\"/status=paid\"]"
+                        .formatted(ShareConfigs.FILTER, value));
+    }
+
+    /**
      * The conditions in a text or an array of texts.
      *
      * @throws IllegalArgumentException if one is invalid

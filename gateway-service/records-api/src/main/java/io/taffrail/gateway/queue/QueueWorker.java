@@ -13,8 +13,10 @@ import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
+import io.taffrail.gateway.stream.RecordFilter;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -23,6 +25,7 @@ import io.taffrail.kernel.metadata.TopicQueues;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.WorkerSession;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -102,6 +105,8 @@ public final class QueueWorker {
     private final ReadPermission permission;
     private final Semaphore signals = new Semaphore(0);
     private final QueueSession session;
+    private final int limit;
+    private final QueueFilter ownFilter;
 
     /**
      * Skips authorization, so that records are unlocked even if the caller has lost its
@@ -112,6 +117,7 @@ public final class QueueWorker {
     private final @Nullable TopicImage openedTopic;
 
     private volatile boolean isStopped;
+    private volatile int lastExcluded;
 
     /** Once a worker has found its queue, it must not recreate the queue after a deletion. */
     private volatile boolean hasFoundQueue;
@@ -137,6 +143,8 @@ public final class QueueWorker {
         this.caller = caller;
         this.topic = topic;
         this.group = group;
+        this.limit = limit;
+        this.ownFilter = new QueueFilter(services, topic, group);
         this.openedTopic = services.metadata().image().topic(topic);
         this.permission = new ReadPermission(caller, List.of(topic), group);
         this.unchecked = directory.of(topic, group, Access.unrestricted(caller.now().caller()));
@@ -163,6 +171,10 @@ public final class QueueWorker {
 
     String group() {
         return group;
+    }
+
+    QueueFilter filter() {
+        return ownFilter;
     }
 
     public QueueSession session() {
@@ -209,7 +221,8 @@ public final class QueueWorker {
     /** Locks and delivers the records that are available now, and returns their receipts. */
     public CallResult<List<String>> receive(int limit, Options options, Destination destination)
             throws IOException, InterruptedException {
-        return receive(limit, List.of(new Demand(this, options, destination))).getFirst();
+        return receive(limit, List.of(new Demand(this, options, destination)), ownFilter)
+                .getFirst();
     }
 
     /**
@@ -219,12 +232,20 @@ public final class QueueWorker {
      * @param demands this worker's, and then those of other authorized workers with its lock time
      * @return the results of the first demands. The others need another fetch
      */
-    List<CallResult<List<String>>> receive(int limit, List<Demand> demands)
+    List<CallResult<List<String>>> receive(int limit, List<Demand> demands, QueueFilter filter)
             throws IOException, InterruptedException {
         int count = demands.size();
+        demands.forEach(each -> each.worker().lastExcluded = 0);
+        CallResult<RecordFilter> current = filter.current();
+        if (!(current instanceof CallResult.Success<RecordFilter>(RecordFilter conditions))) {
+            return Collections.nCopies(count, current.map(_ -> List.of()));
+        }
         Set<String> undelivered = new LinkedHashSet<>();
+        List<String> excluded = List.of();
         List<CallResult<List<String>>> results = new ArrayList<>();
         int fetchBytes = Math.min(count, SHARED_FETCHES_MAX) * FETCH_BYTES;
+        int wanted = count * limit;
+        int fetchSize = filter.fetchSize(wanted);
         try (ReservedMemory heap =
                         services.memory().reading().takeInProgress(fetchBytes + JSON_BYTES);
                 var large = new LargeBatchMemory().releasing(heap::close)) {
@@ -236,7 +257,11 @@ public final class QueueWorker {
                             room -> {
                                 requestedMs.set(services.clock().nowMs());
                                 return queue().flatMap(_ ->
-                                        session.receive(count * limit, fetchBytes, lockMs, room));
+                                        fetchSize > wanted
+                                                ? session.receiveBeyondLimit(
+                                                        fetchSize, fetchBytes, lockMs, room)
+                                                : session.receive(
+                                                        wanted, fetchBytes, lockMs, room));
                             },
                             receipts -> {
                                 var _ = settle(receipts, Action.RETURN, 0, null);
@@ -251,16 +276,57 @@ public final class QueueWorker {
             if (undelivered.isEmpty()) {
                 return Collections.nCopies(count, nothing);
             }
+            QueueFilter.Selection selection =
+                    filter.select(
+                            conditions,
+                            received,
+                            fetchSize > wanted ? Math.min(wanted, roomBefore(received)) : wanted,
+                            heap);
+            excluded = selection.excluded();
+            if (selection.delivered().parts().isEmpty()) {
+                demands.forEach(each -> each.worker().lastExcluded = selection.excluded().size());
+                return Collections.nCopies(count, nothing);
+            }
             var budget = new Budget(heap, requestedMs.get() + received.lockMs());
-            for (Received share : received.split(count)) {
+            for (Received share : selection.delivered().split(count)) {
                 if (budget.jsonBytes > 0) {
                     results.add(deliver(share, demands.get(results.size()), budget, undelivered));
                 }
             }
             return results;
         } finally {
+            finishExcluded(excluded, undelivered);
             returnUndelivered(List.copyOf(undelivered), 0);
         }
+    }
+
+    /** How many more records the worker could hold before this fetch. */
+    private int roomBefore(Received received) {
+        return limit == WorkerSession.UNLIMITED
+                ? Integer.MAX_VALUE
+                : limit - (session.heldLocks().records() - received.jobs().size());
+    }
+
+    /** A record that cannot be finished stays undelivered, so that it spends no attempt. */
+    private void finishExcluded(List<String> receipts, Set<String> undelivered) {
+        if (receipts.isEmpty()) {
+            return;
+        }
+        if (settle(receipts, Action.PASS, 0, null).join()
+                instanceof CallResult.Success<List<QueueResult>>(var results)) {
+            for (int i = 0; i < receipts.size(); i++) {
+                if (results.get(i).error() == null) {
+                    undelivered.remove(receipts.get(i));
+                }
+            }
+        }
+        // The session still counts their locks, so a subscription would wait for room.
+        wake();
+    }
+
+    /** How many records the last receive finished, if the filter left it none to deliver. */
+    int lastExcluded() {
+        return lastExcluded;
     }
 
     private CallResult<List<String>> deliver(
@@ -310,15 +376,7 @@ public final class QueueWorker {
         for (Received.Part part : received.parts()) {
             List<Job> left = part.jobs();
             while (!left.isEmpty() && out.size() < budget.jsonBytes) {
-                Read.Records all = part.batches();
-                FetchedChunk chunk =
-                        FetchedChunk.of(
-                                new Read.Records(
-                                        all.partition(),
-                                        all.fetched(),
-                                        left.getFirst().offset(),
-                                        all.nextOffset()),
-                                services.schemas());
+                FetchedChunk chunk = chunkOf(left, part, services.schemas());
                 budget.heap.adjust(Math.max(budget.heap.bytes(), out.size() + chunk.heapBytes()));
                 BitSet records = recordsOf(left, chunk);
                 var jobs = left.iterator();
@@ -343,6 +401,16 @@ public final class QueueWorker {
             out.remove(out.size() - 1, 1);
         }
         return receipts;
+    }
+
+    /** The chunk of the part that begins with the first job's record. */
+    static FetchedChunk chunkOf(List<Job> jobs, Received.Part part, KnownSchemas schemas)
+            throws CorruptBatchException {
+        Read.Records all = part.batches();
+        return FetchedChunk.of(
+                new Read.Records(
+                        all.partition(), all.fetched(), jobs.getFirst().offset(), all.nextOffset()),
+                schemas);
     }
 
     /** The positions of the first jobs' records in the chunk; at least one. */
@@ -411,6 +479,9 @@ public final class QueueWorker {
     public void awaitRetry(
             CallResult<List<String>> result, long waitMs, BooleanSupplier isDisconnected)
             throws InterruptedException {
+        if (lastExcluded > 0) {
+            return;
+        }
         // A watch would keep reporting a record on its last attempt, which this worker cannot
         // acquire.
         if (session.heldLocks().isPassedOver()

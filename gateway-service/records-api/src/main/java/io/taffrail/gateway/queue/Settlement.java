@@ -27,19 +27,21 @@ public record Settlement(Kind kind, List<String> receipts, long millis, @Nullabl
 
     /** The lowercase name is the last path segment and the WebSocket frame type. */
     public enum Kind {
-        ACK(Action.ACCEPT, "acked", "receipts"),
-        NACK(Action.RELEASE, "nacked", "delay_ms"),
+        ACK(Action.ACCEPT, "acked"),
+        NACK(Action.RELEASE, "nacked", "delay_ms", "reason"),
         REJECT(Action.REJECT, "rejected", "reason"),
         RENEW(Action.RENEW, "renewed", "lock_ms");
 
         final Action action;
         private final String responseType;
-        private final String field;
 
-        Kind(Action action, String responseType, String field) {
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+        private final List<String> fields;
+
+        Kind(Action action, String responseType, String... fields) {
             this.action = action;
             this.responseType = responseType;
-            this.field = field;
+            this.fields = List.of(fields);
         }
 
         public static @Nullable Kind of(String word) {
@@ -70,7 +72,7 @@ public record Settlement(Kind kind, List<String> receipts, long millis, @Nullabl
     public static Settlement parse(Kind kind, JsonFields fields, Set<String> otherFields) {
         Set<String> known = new HashSet<>(otherFields);
         known.add("receipts");
-        known.add(kind.field);
+        known.addAll(kind.fields);
         List<String> receipts =
                 receipts(
                         "receipts",

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Merges the receives and the settlements of concurrent HTTP requests for a queue. Only small ones
@@ -20,6 +22,7 @@ import java.util.List;
 public final class SharedRequests {
 
     private static final int RECORDS_MAX = QueueWorker.LIMIT_DEFAULT;
+    private static final int FILTERS_MAX = 128;
 
     private record Receives(String topic, String group, int limit, long lockMs) {}
 
@@ -27,6 +30,7 @@ public final class SharedRequests {
     private record Settlements(String topic, String group, int partition, Settlement command) {}
 
     private final RequestMemory memory;
+    private final Map<List<String>, QueueFilter> filters = new ConcurrentHashMap<>();
     private final SharedRounds<Demand, CallResult<List<String>>> receives = new SharedRounds<>();
     private final SharedRounds<List<String>, CallResult<List<QueueResult>>> settlements =
             new SharedRounds<>();
@@ -71,8 +75,18 @@ public final class SharedRequests {
             Demand first = demands.getFirst();
             return room.reserve(QueueWorker.JSON_BYTES) instanceof Rejection full
                     ? Collections.nCopies(demands.size(), CallResult.failure(full))
-                    : first.worker().receive(first.options().limit(), demands);
+                    : first.worker()
+                            .receive(first.options().limit(), demands, filter(first.worker()));
         }
+    }
+
+    /** A request is too short to learn how large its fetch should be. */
+    private QueueFilter filter(QueueWorker worker) {
+        if (filters.size() > FILTERS_MAX) {
+            filters.clear();
+        }
+        return filters.computeIfAbsent(
+                List.of(worker.topic(), worker.group()), _ -> worker.filter());
     }
 
     /** Returns one result for each receipt. */

@@ -42,7 +42,12 @@ final class WireQueueSession implements QueueSession {
     private static final SecureRandom TOKENS = new SecureRandom();
 
     private record FetchOptions(
-            TopicImage topic, int records, int bytes, long lockMs, long roomBytes) {}
+            TopicImage topic,
+            int records,
+            int bytes,
+            long lockMs,
+            long roomBytes,
+            int extraLocks) {}
 
     private record Withheld(QueueAddress leader, int partition, Rejection why) {}
 
@@ -78,9 +83,27 @@ final class WireQueueSession implements QueueSession {
 
     @Override
     public CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs, long roomBytes) {
+        return receive(recordsMax, bytesMax, lockMs, roomBytes, 0);
+    }
+
+    @Override
+    public CallResult<Received> receiveBeyondLimit(
+            int recordsMax, int bytesMax, long lockMs, long roomBytes) {
+        return receive(recordsMax, bytesMax, lockMs, roomBytes, recordsMax);
+    }
+
+    private CallResult<Received> receive(
+            int recordsMax, int bytesMax, long lockMs, long roomBytes, int extraLocks) {
         return queue.topic(Operation.READ, Operation.READ)
                 .flatMap(topic ->
-                        receive(new FetchOptions(topic, recordsMax, bytesMax, lockMs, roomBytes)));
+                        receive(
+                                new FetchOptions(
+                                        topic,
+                                        recordsMax,
+                                        bytesMax,
+                                        lockMs,
+                                        roomBytes,
+                                        extraLocks)));
     }
 
     private CallResult<Received> receive(FetchOptions options) {
@@ -155,7 +178,8 @@ final class WireQueueSession implements QueueSession {
                 address.request(partitions, token, options.lockMs)
                         .setMaxRecords(options.records)
                         .setMaxBytes(options.bytes);
-        CallResult<ShareFetchResponseData> result = exchange(address, request, options.roomBytes);
+        CallResult<ShareFetchResponseData> result =
+                exchange(address, request, options.roomBytes, options.extraLocks);
         if (!(result instanceof CallResult.Success<ShareFetchResponseData>(var response))) {
             result.accept(_ -> {}, errors::add);
             return Received.NOTHING;
@@ -186,10 +210,10 @@ final class WireQueueSession implements QueueSession {
 
     /** Sends a fetch in the worker's session, and records the leader's report. */
     private CallResult<ShareFetchResponseData> exchange(
-            QueueAddress address, ShareFetchRequestData request, long roomBytes) {
+            QueueAddress address, ShareFetchRequestData request, long roomBytes, int extraLocks) {
         reported.remove(address);
         HeldLocks elsewhere = heldLocks();
-        int room = isLimited() ? elsewhere.room(limit) : limit;
+        int room = isLimited() ? elsewhere.room(limit + extraLocks) : limit;
         request.setMaxRecords(Math.min(request.maxRecords(), room));
         new WorkerSession(id, Step.FETCH, room, elsewhere.records() > 0, commands.get())
                 .addTo(request);
@@ -247,7 +271,7 @@ final class WireQueueSession implements QueueSession {
     }
 
     private void refresh(QueueAddress address) {
-        var _ = exchange(address, address.request(List.of(), 0, QueueCommand.GROUP_DEFAULT), 0);
+        var _ = exchange(address, address.request(List.of(), 0, QueueCommand.GROUP_DEFAULT), 0, 0);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.queue.DeadLetterCopies;
 import io.taffrail.gateway.queue.QueueCreation;
+import io.taffrail.gateway.queue.QueueOptions;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.webhook.WebhookDefinitions;
 import io.taffrail.kernel.access.Creator;
@@ -42,9 +43,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -102,8 +105,27 @@ public final class QueueAdministration {
                         name + " is not a queue setting: use " + String.join(", ", SETTINGS));
             }
             String text = value.isString() ? value.asString() : value.toString();
-            changes.add(new ConfigChange(name, value.isNull() ? null : text));
+            if (name.equals(ShareConfigs.FILTER) && !value.isNull()) {
+                changes.add(QueueOptions.filterSetting(text));
+            } else {
+                changes.add(new ConfigChange(name, value.isNull() ? null : text));
+            }
         });
+        return changes;
+    }
+
+    /** As above, with the fields that are stored as settings. */
+    public static List<ConfigChange> changes(
+            @Nullable JsonNode configs, @Nullable JsonNode filter, @Nullable Double rateLimit) {
+        List<ConfigChange> changes = changes(configs);
+        for (ConfigChange field : QueueOptions.changes(filter, rateLimit)) {
+            if (changes.stream().anyMatch(each -> each.name().equals(field.name()))) {
+                throw new IllegalArgumentException(
+                        "%s is in \"configs\", and also has its own field: specify it once"
+                                .formatted(field.name()));
+            }
+            changes.add(field);
+        }
         return changes;
     }
 
@@ -155,6 +177,7 @@ public final class QueueAdministration {
             call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, group);
             requireNotMirrored(services.metadata().image(), topic, group);
         }
+        List<Effect> filtering = setsFilter(requested) ? filtering(call, topic, group) : List.of();
         var keeping = new KeepUnread(services, call, topic, group, put.keepUnread);
         keeping.validate();
         ConfigResource resource = ConfigResource.group(group);
@@ -184,14 +207,15 @@ public final class QueueAdministration {
         ClusterAdmin admin = services.cluster().admin(call.caller().now());
         PlanRequest.of(call.request())
                 .confirm(
-                        () ->
-                                keeping.addTo(
-                                        plan(
-                                                found,
-                                                group,
-                                                orProblem(queue.exists().join()),
-                                                withDefaults.get(),
-                                                before)),
+                        () -> {
+                            boolean exists = orProblem(queue.exists().join());
+                            Plan plan =
+                                    keeping.addTo(
+                                            plan(found, group, exists, withDefaults.get(), before));
+                            return plan.withEffects(() ->
+                                    Stream.concat(plan.effects().get().stream(), filtering.stream())
+                                            .toList());
+                        },
                         () -> {
                             if (!changes.isEmpty()) {
                                 orProblem(admin.alterConfigs(resource, changes, true).join());
@@ -218,6 +242,32 @@ public final class QueueAdministration {
         }
         keeping.apply();
         send(call, isNew ? 201 : 200, details(call, topic, group, partitions));
+    }
+
+    private static boolean setsFilter(List<ConfigChange> changes) {
+        return changes.stream()
+                .anyMatch(each -> each.name().equals(ShareConfigs.FILTER) && each.value() != null);
+    }
+
+    /** The effect of setting a filter. Rejects it if it would stop the group's Kafka members. */
+    private List<Effect> filtering(HttpCall call, String topic, String group) {
+        var topics = new TreeSet<>(List.of(topic));
+        for (WorkQueue.Listed each : all(call)) {
+            if (each.group().equals(group)) {
+                topics.add(each.topic());
+                if (each.hasMembers()) {
+                    orProblem(
+                            new Rejection(
+                                    ErrorCode.NON_EMPTY_GROUP,
+                                    "group %s has Kafka members, which cannot apply a filter: stop them first, or use another group"
+                                            .formatted(group)));
+                }
+            }
+        }
+        return List.of(
+                Effect.note(
+                        "Group %s finishes the records of %s that do not match the filter, without delivering them."
+                                .formatted(group, String.join(", ", topics))));
     }
 
     /** Whether the queue exists, but some of its partitions do not respond. */
@@ -418,6 +468,7 @@ public final class QueueAdministration {
         json.put("paused", Boolean.parseBoolean(setting(group, ShareConfigs.PAUSED)));
         putCounts(json, partitions);
         MetadataImage image = services.metadata().image();
+        QueueOptions.addTo(json, image, group);
         boolean isNamed = RetentionHold.namedBy(image, topic).contains(group);
         json.put("keep_unread", isNamed);
         json.put(
@@ -434,6 +485,8 @@ public final class QueueAdministration {
                         .filter(Objects::nonNull)
                         .findFirst()
                         .orElse(null));
+        QueueOptions.conditionsOf(image, group)
+                .accept(_ -> {}, why -> json.putIfAbsent("problem", why.message()));
         return json;
     }
 

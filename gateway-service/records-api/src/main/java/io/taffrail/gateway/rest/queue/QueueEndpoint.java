@@ -19,6 +19,7 @@ import io.taffrail.gateway.json.JsonFields;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.gateway.queue.ExcludedBacklog;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.queue.Settlement;
@@ -103,15 +104,7 @@ public final class QueueEndpoint {
                                 call,
                                 path.topic(),
                                 path.group(),
-                                body(
-                                        bodies,
-                                        call,
-                                        PutRequest.class,
-                                        request ->
-                                                new QueueAdministration.Put(
-                                                        QueueAdministration.changes(
-                                                                request.configs()),
-                                                        request.keepUnread()))));
+                                body(bodies, call, PutRequest.class, PutRequest::validated)));
         servlet.on(
                 "queues.delete",
                 (call, path) -> administration.delete(call, path.topic(), path.group()));
@@ -195,6 +188,7 @@ public final class QueueEndpoint {
             JsonBytes head)
             throws IOException, InterruptedException {
         long startMs = services.monotonicMs();
+        var backlog = new ExcludedBacklog(worker);
         while (true) {
             CallResult<List<String>> result;
             long leftMs;
@@ -209,8 +203,11 @@ public final class QueueEndpoint {
                         result instanceof CallResult.Success<?>
                                 ? waitMs
                                 : Math.max(waitMs, RETRY_FOR_MS);
-                leftMs = startMs + allowedMs - services.monotonicMs();
-                if (leftMs <= 0 || worker.isStopped() || !QueueWorker.shouldRetry(result)) {
+                long elapsedMs = services.monotonicMs() - startMs;
+                leftMs = allowedMs - elapsedMs;
+                if (worker.isStopped()
+                        || !QueueWorker.shouldRetry(result)
+                        || (leftMs <= 0 && !orProblem(backlog.shouldContinue(elapsedMs, waitMs)))) {
                     List<String> receipts = orProblem(result);
                     if (receipts.isEmpty()) {
                         held.truncate(0);
@@ -300,7 +297,15 @@ public final class QueueEndpoint {
 
     private record PutRequest(
             @Nullable JsonNode configs,
-            @JsonProperty("keep_unread") @Nullable Boolean keepUnread) {}
+            @JsonProperty("keep_unread") @Nullable Boolean keepUnread,
+            @Nullable JsonNode filter,
+            @JsonProperty("rate_limit") @Nullable Double rateLimit) {
+
+        QueueAdministration.Put validated() {
+            return new QueueAdministration.Put(
+                    QueueAdministration.changes(configs, filter, rateLimit), keepUnread);
+        }
+    }
 
     private record ReceiveRequest(@Nullable List<String> ack) {}
 

@@ -11,6 +11,7 @@ import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Assigned;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Description;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Heartbeat;
+import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -223,6 +224,9 @@ public final class ShareProtocol {
             return new Rejection(
                     ErrorCode.INVALID_REQUEST,
                     "the heartbeat is invalid: send a member id, an epoch of at least -1, and topics when joining");
+        }
+        if (allowed.isFiltered() && beat.memberEpoch() != LEAVE) {
+            return ShareConfigs.filteredGroup(beat.groupId());
         }
         if (isJoin) {
             return group == null || member != null || group.memberCount() < allowed.maxSize()
