@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code taffrail queue list|describe|create|alter|pause|resume|redrive|dismiss|delete}. */
+/** {@code taffrail queue} and its subcommands. */
 @Command(name = "queue", description = "Inspect and manage work queues (share groups).")
 public final class QueueAdminCommand {
 
@@ -32,26 +32,37 @@ public final class QueueAdminCommand {
             List.of("ready", "in_flight", "delayed", "blocked", "dead_lettered", "oldest_age_ms");
 
     /** The arguments and options of a command for one queue. */
-    static final class Target {
-        @Mixin TargetCluster cluster = new TargetCluster();
-        @Mixin Output output = new Output();
-
-        @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
-        String topic = "";
-
+    static class Target extends Recipient {
         @Parameters(index = "1", paramLabel = "GROUP", description = "The share group.")
         String group = "";
 
-        String path() {
-            return "/topics/"
-                    + GatewayClient.encoded(topic)
-                    + "/queues/"
-                    + GatewayClient.encoded(group);
+        @Override
+        String subpath() {
+            return "/queues/" + GatewayClient.encoded(group);
+        }
+
+        @Override
+        String title() {
+            return "queue " + group;
+        }
+
+        @Override
+        Map<String, @Nullable Object> identity() {
+            return Output.object("topic", topic, "group", group);
         }
 
         JsonNode describe() throws InterruptedException {
-            return cluster.gateway().send("GET", path(), null);
+            return send("GET", "");
         }
+    }
+
+    /** The arguments and options of a command for one record. */
+    static final class OneRecord extends Target {
+        @Parameters(index = "2", paramLabel = "PARTITION", description = "The record's partition.")
+        int partition;
+
+        @Parameters(index = "3", paramLabel = "OFFSET", description = "The record's offset.")
+        long offset;
     }
 
     @Command(
@@ -70,7 +81,7 @@ public final class QueueAdminCommand {
         String path = "/topics/" + (topic == null ? "*" : GatewayClient.encoded(topic)) + "/queues";
         List<JsonNode> queues =
                 cluster.gateway().send("GET", path, null).path("queues").valueStream().toList();
-        output.list(queues, queue -> queue, columns("topic", "group", "paused"));
+        DeliveryFields.table(output, queues, columns("topic", "group", "paused"));
         return 0;
     }
 
@@ -84,13 +95,7 @@ public final class QueueAdminCommand {
             Output.json(queue);
             return 0;
         }
-        var lines = new LinkedHashMap<String, String>();
-        for (JsonNode object : List.of(queue, queue.path("configs"))) {
-            object.propertyStream()
-                    .filter(each -> each.getValue().isValueNode())
-                    .forEach(each -> lines.put(each.getKey(), text(each.getValue())));
-        }
-        Output.lines(lines);
+        System.out.println(DeliveryFields.lines(queue, queue.path("configs")));
         List<JsonNode> partitions = queue.path("partitions").valueStream().toList();
         Output.tableOf(partitions, columns("partition", "start_offset"));
         for (JsonNode each : partitions) {
@@ -136,6 +141,7 @@ public final class QueueAdminCommand {
                             paramLabel = "NAME",
                             description = "Restore the default of a setting. Repeatable.")
                     @Nullable List<String> unset,
+            @Mixin FilterOptions filter,
             @Mixin DryRunOptions planned)
             throws InterruptedException {
         var changes = new LinkedHashMap<String, @Nullable Object>(Units.settings(configs));
@@ -144,10 +150,13 @@ public final class QueueAdminCommand {
                 throw new CommandFailure(name + " is both set and unset. Specify it once.");
             }
         }
-        if (changes.isEmpty()) {
-            throw new CommandFailure("Nothing to change. Specify --config or --unset.");
+        Map<String, Object> body = filter.body();
+        if (changes.isEmpty() && body.isEmpty()) {
+            throw new CommandFailure(
+                    "Nothing to change. Specify --config, --unset, --filter, --no-filter or --rate-limit.");
         }
-        return configure(target, planned, changes, "alter", "altered");
+        body.put("configs", changes);
+        return configure(target, planned, body, "alter", "altered");
     }
 
     @Command(
@@ -155,7 +164,8 @@ public final class QueueAdminCommand {
             description = "Stop deliveries to the group, from all its topics.",
             mixinStandardHelpOptions = true)
     int pause(@Mixin Target target, @Mixin DryRunOptions planned) throws InterruptedException {
-        return configure(target, planned, Map.of(PAUSED, true), "pause", "paused");
+        return configure(
+                target, planned, Map.of("configs", Map.of(PAUSED, true)), "pause", "paused");
     }
 
     @Command(
@@ -163,7 +173,8 @@ public final class QueueAdminCommand {
             description = "Resume deliveries to the group, from all its topics.",
             mixinStandardHelpOptions = true)
     int resume(@Mixin Target target, @Mixin DryRunOptions planned) throws InterruptedException {
-        return configure(target, planned, Map.of(PAUSED, false), "resume", "resumed");
+        return configure(
+                target, planned, Map.of("configs", Map.of(PAUSED, false)), "resume", "resumed");
     }
 
     @Command(
@@ -253,14 +264,8 @@ public final class QueueAdminCommand {
             step = gateway.send("POST", path, Map.of("limit", Math.min(left, REDRIVE_STEP)));
             dismissed += step.path("dismissed").asLong();
         }
-        Map<String, @Nullable Object> json =
-                Output.object(
-                        "topic",
-                        target.topic,
-                        "group",
-                        target.group,
-                        "dry_run",
-                        planned.isDryRun());
+        Map<String, @Nullable Object> json = target.identity();
+        json.put("dry_run", planned.isDryRun());
         if (!planned.isDryRun()) {
             json.put("dismissed", dismissed);
         }
@@ -273,16 +278,41 @@ public final class QueueAdminCommand {
                                         : "dismissed " + Effect.count(dismissed, "dead letter"),
                                 target.group,
                                 target.topic));
-        step.path("effects").forEach(each -> target.output.note(each.path("text").asString()));
+        target.noteEffects(step);
         return 0;
     }
 
+    @Command(
+            name = "record",
+            description = "Show what has happened to a record.",
+            mixinStandardHelpOptions = true)
+    int record(@Mixin OneRecord at) throws InterruptedException {
+        return at.record(at.partition, at.offset);
+    }
+
+    @Command(
+            name = "resend",
+            description = "Deliver a finished record again.",
+            mixinStandardHelpOptions = true)
+    int resend(@Mixin OneRecord at) throws InterruptedException {
+        return at.resend(at.partition, at.offset);
+    }
+
+    @Command(
+            name = "replay",
+            description = "Deliver all records since a time again. It skips no unfinished record.",
+            mixinStandardHelpOptions = true)
+    int replay(@Mixin Target target, @Mixin ReplayStart since, @Mixin DryRunOptions planned)
+            throws InterruptedException {
+        return target.replay(since.time, planned);
+    }
+
     private static int configure(
-            Target target, DryRunOptions planned, Object configs, String verb, String pastTense)
+            Target target, DryRunOptions planned, Object body, String verb, String pastTense)
             throws InterruptedException {
         // PUT would create a queue whose name is misspelled.
         var _ = target.describe();
-        return change(target, planned, "PUT", Map.of("configs", configs), verb, pastTense);
+        return change(target, planned, "PUT", body, verb, pastTense);
     }
 
     private static int change(
@@ -293,29 +323,7 @@ public final class QueueAdminCommand {
             String verb,
             String pastTense)
             throws InterruptedException {
-        JsonNode response = target.cluster.gateway().send(planned, method, target.path(), body);
-        List<JsonNode> changes =
-                response.path("targets").valueStream().filter(each -> each.has("name")).toList();
-        Map<String, @Nullable Object> json =
-                Output.object(
-                        "topic",
-                        target.topic,
-                        "group",
-                        target.group,
-                        "dry_run",
-                        planned.isDryRun());
-        if (planned.isDryRun()) {
-            json.put("changes", changes);
-        }
-        target.output.print(
-                planned.json(json),
-                "%s queue %s on topic %s"
-                        .formatted(
-                                planned.isDryRun() ? "would " + verb : pastTense,
-                                target.group,
-                                target.topic));
-        changes.forEach(each -> target.output.note(change(each)));
-        return 0;
+        return target.report(planned, target.send(planned, method, "", body), verb, pastTense);
     }
 
     /** A setting in a plan, with its old and new values. */

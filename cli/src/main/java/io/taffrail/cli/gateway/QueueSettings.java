@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that configure a new queue or the queue of a webhook. */
@@ -32,15 +33,20 @@ final class QueueSettings {
                     "Keep unfinished records also beyond a retention.ms that the topic sets itself. It requires permission to alter the topic's settings.")
     private boolean keepsUnread;
 
+    @Mixin private FilterOptions filter = new FilterOptions();
+
     boolean isEmpty() {
-        return !keepsUnread && configs().isEmpty();
+        return !keepsUnread && configs().isEmpty() && filter.body().isEmpty();
     }
 
     /** The fields of the request. */
     Map<String, Object> body() {
-        return keepsUnread
-                ? Map.of("configs", configs(), "keep_unread", true)
-                : Map.of("configs", configs());
+        Map<String, Object> body = filter.body();
+        body.put("configs", configs());
+        if (keepsUnread) {
+            body.put("keep_unread", true);
+        }
+        return body;
     }
 
     private Map<String, String> configs() {

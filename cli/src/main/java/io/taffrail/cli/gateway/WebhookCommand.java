@@ -1,17 +1,12 @@
 package io.taffrail.cli.gateway;
 
-import static io.taffrail.cli.command.Output.text;
-
+import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
-import io.taffrail.plan.Times;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,27 +14,41 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code taffrail webhook list|describe|set|rotate|test|attempts|skip|delete}. */
-@Command(name = "webhook", description = "Deliver the records of a topic to a URL.")
+/** {@code taffrail webhook} and its subcommands, except those for targets. */
+@Command(
+        name = "webhook",
+        description = "Deliver the records of a topic to a URL, or to a URL for each key.",
+        subcommands = WebhookTargetCommand.class)
 public final class WebhookCommand {
 
     /** The arguments and options of a command for one webhook. */
-    static final class Target {
-        @Mixin TargetCluster cluster = new TargetCluster();
-        @Mixin Output output = new Output();
-
-        @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
-        String topic = "";
-
+    static class Webhook extends Recipient {
         @Parameters(index = "1", paramLabel = "NAME", description = "The webhook's name.")
         String name = "";
 
-        String path() {
-            return "/topics/"
-                    + GatewayClient.encoded(topic)
-                    + "/webhooks/"
-                    + GatewayClient.encoded(name);
+        @Override
+        String subpath() {
+            return "/webhooks/" + GatewayClient.encoded(name);
         }
+
+        @Override
+        String title() {
+            return "webhook " + name;
+        }
+
+        @Override
+        Map<String, @Nullable Object> identity() {
+            return Output.object("topic", topic, "name", name);
+        }
+    }
+
+    /** The arguments and options of a command for one record. */
+    static final class OneRecord extends Webhook {
+        @Parameters(index = "2", paramLabel = "PARTITION", description = "The record's partition.")
+        int partition;
+
+        @Parameters(index = "3", paramLabel = "OFFSET", description = "The record's offset.")
+        long offset;
     }
 
     @Command(
@@ -58,16 +67,17 @@ public final class WebhookCommand {
         String path =
                 "/topics/" + (topic == null ? "*" : GatewayClient.encoded(topic)) + "/webhooks";
         JsonNode webhooks = cluster.gateway().send("GET", path, null).path("webhooks");
-        table(
+        DeliveryFields.table(
                 output,
-                webhooks,
-                "topic",
-                "name",
-                "state",
-                "queue/ready",
-                "queue/delayed",
-                "queue/dead_lettered",
-                "url");
+                webhooks.valueStream().toList(),
+                Output.fields(
+                        "topic",
+                        "name",
+                        "state",
+                        "queue/ready",
+                        "queue/delayed",
+                        "queue/dead_lettered",
+                        "url"));
         return 0;
     }
 
@@ -75,9 +85,11 @@ public final class WebhookCommand {
             name = "describe",
             description = "Show a webhook's state, record counts and settings.",
             mixinStandardHelpOptions = true)
-    int describe(@Mixin Target target) throws InterruptedException {
-        JsonNode webhook = target.cluster.gateway().send("GET", target.path(), null);
-        print(target.output, webhook, webhook.path("queue"), webhook.at("/queue/configs"));
+    int describe(@Mixin Webhook webhook) throws InterruptedException {
+        JsonNode found = webhook.send("GET", "");
+        webhook.output.print(
+                found,
+                DeliveryFields.lines(found, found.path("queue"), found.at("/queue/configs")));
         return 0;
     }
 
@@ -86,8 +98,26 @@ public final class WebhookCommand {
             description = "Create or change a webhook. A new one prints its signing secret.",
             mixinStandardHelpOptions = true)
     int set(
-            @Mixin Target target,
-            @Parameters(index = "2", paramLabel = "URL", description = "The endpoint.") String url,
+            @Mixin Webhook webhook,
+            @Parameters(
+                            index = "2",
+                            arity = "0..1",
+                            paramLabel = "URL",
+                            description =
+                                    "The endpoint. Its path and query can have {id}, {key}, {partition} and {offset}.")
+                    @Nullable String url,
+            @Option(
+                            names = "--targets",
+                            description =
+                                    "Instead of a URL, deliver each record to the target of its key.")
+                    boolean hasTargets,
+            @Option(
+                            names = "--body",
+                            paramLabel = "record|value",
+                            description =
+                                    "Whether a request has the whole record or only its value (record for a new webhook).")
+                    @Nullable String content,
+            @Mixin HeaderOptions headers,
             @Option(
                             names = "--concurrency",
                             paramLabel = "N",
@@ -98,14 +128,21 @@ public final class WebhookCommand {
             @Mixin OwnSecret secret,
             @Mixin DryRunOptions planned)
             throws InterruptedException {
+        if (hasTargets == (url != null)) {
+            throw new CommandFailure(
+                    "A webhook has either a URL or --targets. Specify exactly one of them.");
+        }
         Map<String, @Nullable Object> body = secret.body();
-        body.put("url", url);
+        body.putAll(url == null ? Map.of("targets", true) : Map.of("url", url));
+        if (content != null) {
+            body.put("body", content);
+        }
+        body.putAll(headers.body());
         body.putAll(settings.body());
         if (concurrency != null) {
             body.put("concurrency", concurrency);
         }
-        JsonNode response = target.cluster.gateway().send(planned, "PUT", target.path(), body);
-        return report(target, planned, response, "set", "set");
+        return webhook.report(planned, webhook.send(planned, "PUT", "", body), "set", "set");
     }
 
     @Command(
@@ -113,7 +150,7 @@ public final class WebhookCommand {
             description = "Replace the signing secret, and print the new one.",
             mixinStandardHelpOptions = true)
     int rotate(
-            @Mixin Target target,
+            @Mixin Webhook webhook,
             @Option(
                             names = "--overlap",
                             paramLabel = "DURATION",
@@ -124,20 +161,16 @@ public final class WebhookCommand {
             @Mixin OwnSecret secret,
             @Mixin DryRunOptions planned)
             throws InterruptedException {
-        Map<String, @Nullable Object> body = secret.body();
-        body.put("overlap_ms", Times.durationMs(overlap));
-        JsonNode response =
-                target.cluster.gateway().send(planned, "POST", target.path() + "/rotate", body);
-        return report(target, planned, response, "rotate the secret of", "rotated the secret of");
+        return webhook.rotate(overlap, secret, planned);
     }
 
     @Command(
             name = "delete",
             description = "Delete a webhook with its progress and settings.",
             mixinStandardHelpOptions = true)
-    int delete(@Mixin Target target, @Mixin DeletionOptions planned) throws InterruptedException {
-        JsonNode response = target.cluster.gateway().send(planned, "DELETE", target.path(), null);
-        return report(target, planned, response, "delete", "deleted");
+    int delete(@Mixin Webhook webhook, @Mixin DeletionOptions planned) throws InterruptedException {
+        return webhook.report(
+                planned, webhook.send(planned, "DELETE", "", null), "delete", "deleted");
     }
 
     @Command(
@@ -145,10 +178,8 @@ public final class WebhookCommand {
             description =
                     "Send a signed test request. Exits with status 1 unless the endpoint returns 2xx.",
             mixinStandardHelpOptions = true)
-    int test(@Mixin Target target) throws InterruptedException {
-        JsonNode attempt = target.cluster.gateway().send("POST", target.path() + "/test", null);
-        print(target.output, attempt);
-        return attempt.path("outcome").asString("").equals("delivered") ? 0 : 1;
+    int test(@Mixin Webhook webhook) throws InterruptedException {
+        return webhook.test();
     }
 
     @Command(
@@ -156,103 +187,40 @@ public final class WebhookCommand {
             description =
                     "Move a failing record to the dead letters, from which it can be redriven.",
             mixinStandardHelpOptions = true)
-    int skip(
-            @Mixin Target target,
-            @Parameters(
-                            index = "2",
-                            paramLabel = "PARTITION",
-                            description = "The record's partition.")
-                    int partition,
-            @Parameters(index = "3", paramLabel = "OFFSET", description = "The record's offset.")
-                    long offset)
-            throws InterruptedException {
-        JsonNode result =
-                target.cluster
-                        .gateway()
-                        .send(
-                                "POST",
-                                target.path()
-                                        + "/skip?partition="
-                                        + partition
-                                        + "&offset="
-                                        + offset,
-                                null);
-        target.output.print(
-                result,
-                result.path("skipped").asBoolean()
-                        ? "moved the record to the dead letters"
-                        : "nothing to do: the record is finished");
-        return 0;
+    int skip(@Mixin OneRecord at) throws InterruptedException {
+        return at.skip(at.partition, at.offset);
     }
 
     @Command(
             name = "attempts",
             description = "List recent requests, the newest first.",
             mixinStandardHelpOptions = true)
-    int attempts(@Mixin Target target) throws InterruptedException {
-        JsonNode attempts =
-                target.cluster
-                        .gateway()
-                        .send("GET", target.path() + "/attempts", null)
-                        .path("attempts");
-        table(
-                target.output,
-                attempts,
-                "time",
-                "partition",
-                "offset",
-                "outcome",
-                "status",
-                "duration_ms",
-                "error");
-        return 0;
+    int attempts(@Mixin Webhook webhook) throws InterruptedException {
+        return webhook.attempts();
     }
 
-    private static int report(
-            Target target,
-            DryRunOptions planned,
-            JsonNode response,
-            String verb,
-            String pastTense) {
-        List<JsonNode> changes =
-                response.path("targets").valueStream().filter(each -> each.has("name")).toList();
-        Map<String, @Nullable Object> json =
-                Output.object(
-                        "topic", target.topic, "name", target.name, "dry_run", planned.isDryRun());
-        if (planned.isDryRun()) {
-            json.put("changes", changes);
-        } else if (response.has("secret")) {
-            json.put("secret", response.get("secret"));
-        }
-        target.output.print(
-                planned.json(json),
-                "%s webhook %s on topic %s"
-                        .formatted(
-                                planned.isDryRun() ? "would " + verb : pastTense,
-                                target.name,
-                                target.topic));
-        changes.forEach(each -> target.output.note(QueueAdminCommand.change(each)));
-        if (response.has("secret")) {
-            target.output.note("secret: " + text(response.get("secret")));
-        }
-        return 0;
+    @Command(
+            name = "record",
+            description = "Show what has happened to a record.",
+            mixinStandardHelpOptions = true)
+    int record(@Mixin OneRecord at) throws InterruptedException {
+        return at.record(at.partition, at.offset);
     }
 
-    /** JSON output has only the first object, which contains the others. */
-    private static void print(Output output, JsonNode... objects) {
-
-        var lines = new LinkedHashMap<String, String>();
-        Stream.of(objects)
-                .flatMap(JsonNode::propertyStream)
-                .filter(each -> each.getValue().isValueNode())
-                .forEach(each -> lines.putIfAbsent(each.getKey(), text(each.getValue())));
-        output.print(objects[0], Output.linesOf(lines));
+    @Command(
+            name = "resend",
+            description = "Deliver a finished record again.",
+            mixinStandardHelpOptions = true)
+    int resend(@Mixin OneRecord at) throws InterruptedException {
+        return at.resend(at.partition, at.offset);
     }
 
-    /**
-     * @param columns JSON pointers without their first slash
-     */
-    private static void table(Output output, JsonNode rows, String... columns) {
-        output.list(rows.valueStream().toList(), row -> row, Output.fields(columns));
+    @Command(
+            name = "replay",
+            description = "Deliver all records since a time again. It skips no unfinished record.",
+            mixinStandardHelpOptions = true)
+    int replay(@Mixin Webhook webhook, @Mixin ReplayStart since, @Mixin DryRunOptions planned)
+            throws InterruptedException {
+        return webhook.replay(since.time, planned);
     }
 }
