@@ -1,6 +1,6 @@
 package io.taffrail.copy;
 
-import io.taffrail.kernel.metadata.ScheduleTopics;
+import io.taffrail.kernel.metadata.Companion;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -23,7 +23,7 @@ public final class Names {
     }
 
     /**
-     * Whether a topic is included and not excluded. A schedule goes with its topic, unless its own
+     * Whether a topic is included and not excluded. A companion goes with its owner, unless its own
      * name is listed.
      *
      * @param included empty for all
@@ -34,7 +34,7 @@ public final class Names {
     }
 
     private static boolean matchesTopic(List<String> patterns, String topic) {
-        return patterns.contains(topic) || matches(patterns, ScheduleTopics.targetOf(topic));
+        return patterns.contains(topic) || matches(patterns, Companion.ownerOf(topic));
     }
 
     public static String listed(Collection<String> names) {

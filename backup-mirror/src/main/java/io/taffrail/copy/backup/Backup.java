@@ -217,7 +217,7 @@ public final class Backup {
         List<CopiedHolds.Hold> holds = CopiedHolds.of(image);
         var manifest =
                 new Manifest(
-                        Manifest.versionWith(holds),
+                        Manifest.versionAt(image.rulesLevel()),
                         id,
                         clusterId,
                         startedMs,

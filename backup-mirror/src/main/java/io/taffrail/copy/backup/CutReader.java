@@ -9,6 +9,7 @@ import io.taffrail.copy.kafka.Router.Metadata;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
@@ -98,6 +99,10 @@ final class CutReader {
         }
         if (ScheduleTopics.is(image, topic)) {
             return Kind.SCHEDULE;
+        }
+        // Read after the metadata, so that each webhook has its targets.
+        if (Companion.of(image, topic) != null) {
+            return Kind.OTHER;
         }
         if (named != null && Names.matches(named, topic)) {
             return Kind.NAMED;

@@ -3,9 +3,9 @@ package io.taffrail.copy.backup;
 import io.taffrail.copy.Names;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.kernel.config.BackupConfigs;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Collection;
@@ -60,8 +60,8 @@ record InterruptedRestore(MetadataImage image, Map<String, RestoreMark> topics) 
         return mark.backupId()
                 + (isOfWholeCluster(image, name)
                         ? ""
-                        : " --topic " + ScheduleTopics.targetOf(mark.topic()))
-                + (mark.topic().equals(name) ? "" : " --as " + ScheduleTopics.targetOf(name));
+                        : " --topic " + Companion.ownerOf(mark.topic()))
+                + (mark.topic().equals(name) ? "" : " --as " + Companion.ownerOf(name));
     }
 
     /** How to start again instead. */

@@ -3,6 +3,7 @@ package io.taffrail.copy.backup;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.taffrail.copy.CopiedHolds;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +41,12 @@ public record Manifest(
 
     private static final int VERSION = 3;
 
-    /** The lowest version that can express a manifest, so that an upgrade can be rolled back. */
-    static int versionWith(List<CopiedHolds.Hold> holds) {
-        return holds.isEmpty() ? 2 : VERSION;
+    /**
+     * The last release must read the backups of its level, so that an upgrade can be rolled back.
+     * It must reject later ones, whose holds, filters and targets it would ignore.
+     */
+    static int versionAt(short rulesLevel) {
+        return rulesLevel < RulesLevels.TARGETS ? 2 : VERSION;
     }
 
     /** Marks the progress of a backup that has ended with an error. */
@@ -181,7 +185,7 @@ public record Manifest(
             long nowMs,
             List<Topic> topics) {
         return new Manifest(
-                versionWith(List.of()),
+                versionAt(RulesLevels.SUPPORTED.min()),
                 id,
                 clusterId,
                 startedMs,

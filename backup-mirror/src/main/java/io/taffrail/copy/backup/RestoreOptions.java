@@ -1,6 +1,6 @@
 package io.taffrail.copy.backup;
 
-import io.taffrail.kernel.metadata.ScheduleTopics;
+import io.taffrail.kernel.metadata.Companion;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,20 +28,29 @@ public record RestoreOptions(
     }
 
     String nameOf(String original) {
-        return newName == null
-                ? original
-                : original.equals(topic) ? newName : ScheduleTopics.of(newName);
+        if (newName == null) {
+            return original;
+        }
+        return !original.equals(topic) && Companion.ofName(original) instanceof Companion kind
+                ? kind.nameFor(newName)
+                : newName;
     }
 
-    /** Whether that topic of the backup is restored. A schedule goes with its topic. */
+    /**
+     * Whether that topic of the backup is restored. A companion goes with its owner. Targets go
+     * only with their webhooks, whose secrets decrypt them, and which one topic is restored
+     * without.
+     */
     boolean includes(String original) {
         return topic == null
                 ? !excludes(original)
-                : original.equals(topic) || original.equals(ScheduleTopics.of(topic));
+                : original.equals(topic)
+                        || (Companion.ownerOf(original).equals(topic)
+                                && Companion.ofName(original) != Companion.TARGETS);
     }
 
     boolean excludes(String name) {
-        return excluded.contains(name) || excluded.contains(ScheduleTopics.targetOf(name));
+        return excluded.contains(name) || excluded.contains(Companion.ownerOf(name));
     }
 
     boolean isWholeCluster() {

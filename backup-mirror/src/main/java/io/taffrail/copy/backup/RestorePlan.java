@@ -23,6 +23,7 @@ import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.CanaryTopic;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.ImageCodec;
@@ -210,7 +211,7 @@ public final class RestorePlan {
                 .anyMatch(name ->
                         name != null
                                 && (StateTopics.contains(name)
-                                        || ScheduleTopics.hasPrefix(name)
+                                        || Companion.isReserved(name)
                                         || OF_EVERY_CLUSTER.contains(name)))) {
             throw new CopyException(
                     "An internal topic cannot be restored alone. Restore the whole backup into an empty cluster.");
@@ -235,6 +236,8 @@ public final class RestorePlan {
             notes.add(
                     "The pending records of topic %s are restored, and delivered when they are due, even if the original cluster has delivered them since the backup. "
                             .formatted(ScheduleTopics.targetOf(name)));
+        } else if (Companion.isReserved(name)) {
+            keepMinimum(topic, replicas, settings);
         } else if (!StateTopics.contains(name)) {
             keepInherited(topic, replicas, settings);
             keepTiering(topic, name, settings);

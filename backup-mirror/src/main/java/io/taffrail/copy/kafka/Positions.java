@@ -50,7 +50,7 @@ public final class Positions {
     /** See docs/formats/share-group-state.md. */
     public static QueueKey queueKey(ByteBuffer bytes) {
         var in = new FieldReader(bytes);
-        requireVersion(in.u8());
+        requireVersion(in.u8(), 0);
         return QueueKey.read(in);
     }
 
@@ -78,7 +78,7 @@ public final class Positions {
 
     static FieldReader atFrontier(byte[] snapshot) {
         var in = new FieldReader(ByteBuffer.wrap(snapshot));
-        requireVersion(in.u8());
+        requireVersion(in.u8(), QUEUE_STATE_VERSION_MAX);
         in.number();
         return in;
     }
@@ -93,7 +93,7 @@ public final class Positions {
         var in = new FieldReader(bytes);
         var out = new FieldWriter();
         int version = in.u8();
-        requireVersion(version);
+        requireVersion(version, QUEUE_STATE_VERSION_MAX);
         out.u8(version);
         out.number(in.number());
         out.number(Math.min(in.number(), endOffset));
@@ -103,8 +103,8 @@ public final class Positions {
         return ByteBuffer.allocate(head.length + bytes.remaining()).put(head).put(bytes).array();
     }
 
-    private static void requireVersion(int version) {
-        if (version > QUEUE_STATE_VERSION_MAX) {
+    private static void requireVersion(int version, int versionMax) {
+        if (version > versionMax) {
             throw new CopyException(
                     "Queue state of version %d is not supported. Upgrade Taffrail.", version);
         }

@@ -1,7 +1,7 @@
 package io.taffrail.copy.mirror;
 
 import io.taffrail.copy.kafka.PartitionRef;
-import io.taffrail.kernel.metadata.ScheduleTopics;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,7 +61,7 @@ record Obstacle(Kind kind, String text, String topic) {
     private static String cause(Kind kind, List<Obstacle> obstacles) {
         String topics =
                 obstacles.stream()
-                        .map(each -> ScheduleTopics.targetOf(each.topic))
+                        .map(each -> Companion.ownerOf(each.topic))
                         .distinct()
                         .sorted()
                         .collect(Collectors.joining(","));

@@ -3,6 +3,7 @@ package io.taffrail.copy.mirror;
 import io.taffrail.copy.PositionTopics;
 import io.taffrail.copy.kafka.Leader;
 import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
@@ -100,7 +101,9 @@ final class PartitionCopy {
 
     /** See {@link PositionTopics#rank}. */
     int rank() {
-        return topic.isCompacted() && !isSchedule() ? PositionTopics.rank(target.topic()) : 0;
+        return topic.isCompacted() && !Companion.isReserved(target.topic())
+                ? PositionTopics.rank(target.topic())
+                : 0;
     }
 
     /** Whether a step can be started, apart from its time. */

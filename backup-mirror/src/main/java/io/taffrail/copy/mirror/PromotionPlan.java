@@ -4,7 +4,7 @@ import io.taffrail.copy.Names;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
-import io.taffrail.kernel.metadata.ScheduleTopics;
+import io.taffrail.kernel.metadata.Companion;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,7 +27,7 @@ record PromotionPlan(List<MirroredTopic> selected, List<MirroredTopic> topics, b
             Router.Metadata target, MirrorOptions options, @Nullable Layout source) {
         List<MirroredTopic> all = MirroredTopic.allIn(target);
         List<MirroredTopic> selected = select(target, options, source);
-        requireSchedulesWithTopics(all, options);
+        requireCompanionsWithOwners(all, options);
         return new PromotionPlan(
                 selected,
                 selected.stream().filter(topic -> !topic.isPromoted()).toList(),
@@ -69,19 +69,20 @@ record PromotionPlan(List<MirroredTopic> selected, List<MirroredTopic> topics, b
     }
 
     /**
-     * A promoted schedule would hide that of the source while the topic is still mirrored, and a
-     * mirrored one would reject the delayed writes to a promoted topic.
+     * A promoted companion would hide that of the source while the topic is still mirrored, and a
+     * mirrored one would reject the writes that a promoted topic needs.
      */
-    private static void requireSchedulesWithTopics(List<MirroredTopic> all, MirrorOptions options) {
+    private static void requireCompanionsWithOwners(
+            List<MirroredTopic> all, MirrorOptions options) {
         Set<String> mirrored = namesOf(all, false);
-        for (MirroredTopic schedule : all) {
-            String topic = ScheduleTopics.targetOf(schedule.name());
-            if (ScheduleTopics.is(schedule.image())
-                    && mirrored.containsAll(List.of(topic, schedule.name()))
-                    && options.selects(topic) != options.selects(schedule.name())) {
+        for (MirroredTopic companion : all) {
+            String topic = Companion.ownerOf(companion.name());
+            if (Companion.of(companion.image()) != null
+                    && mirrored.containsAll(List.of(topic, companion.name()))
+                    && options.selects(topic) != options.selects(companion.name())) {
                 throw new CopyException(
                         "Nothing was promoted, because %s can be promoted only together with its topic. Select or exclude %s instead.",
-                        schedule.name(), topic);
+                        companion.name(), topic);
             }
         }
     }

@@ -137,12 +137,13 @@ final class QueuePlan {
                                 .formatted(id));
             } else if (original == null) {
                 webhooks.add(new WebhookChanged(id, null));
-            } else if (!original.url().equals(own.url())) {
+            } else if (!original.url().equals(own.url())
+                    || (own.hasTargets() && !original.secrets().equals(own.secrets()))) {
                 // The source may have deleted the webhook, and reused its name.
                 webhooks.add(new WebhookChanged(id, null));
                 notes.add(
-                        "The copy of %s is deleted, because its URL has changed in the source."
-                                .formatted(id));
+                        "The copy of %s is deleted, because its %s changed in the source."
+                                .formatted(id, own.hasTargets() ? "targets have" : "URL has"));
             }
         }
     }

@@ -4,6 +4,7 @@ import io.taffrail.copy.kafka.Logs;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
+import io.taffrail.kernel.metadata.Companion;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -87,8 +88,10 @@ record SourceActivity(
                 Set.of());
     }
 
+    /** A webhook whose receiver is down logs its attempts, which is not the work of a client. */
     private Set<String> writtenSince(SourceActivity before) {
         return ends.entrySet().stream()
+                .filter(each -> Companion.ofName(each.getKey().topic()) != Companion.DELIVERIES)
                 .filter(each -> !each.getValue().equals(before.ends.get(each.getKey())))
                 .map(each -> each.getKey().topic())
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -10,8 +10,9 @@ import io.taffrail.copy.kafka.TopicChanges.NewTopic;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.kernel.config.AlertConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.metadata.Companion;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -83,20 +84,24 @@ final class TopicCopy {
         Map<String, String> omitted = new TreeMap<>();
         for (PublicCluster.Topic topic : source.topics().values()) {
             String name = topic.name();
-            if (TopicPlan.isInternal(topic) || !isSelected.test(name)) {
+            String owner = Companion.ownerOf(name);
+            if (TopicPlan.isInternal(topic)
+                    || !isSelected.test(name)
+                    || hasOwnDeliveries(target.image(), name)) {
                 continue;
             }
-            if (AlertConfigs.isTopic(target.image(), name)
-                    && !MirrorConfigs.isMirrored(target.image(), name)) {
+            if (AlertConfigs.isTopic(target.image(), owner)
+                    && !MirrorConfigs.isMirrored(target.image(), owner)) {
                 // Alerts describe the cluster that has them.
                 if (!(clusters.primary().read() instanceof MetadataImage image
-                        && AlertConfigs.isTopic(image, name))) {
+                        && AlertConfigs.isTopic(image, owner))) {
                     omitted.put(
                             name,
                             "the target publishes its alerts there. Change taffrail.alerts.topic, or leave it out with --exclude "
                                     + name);
                 }
-            } else if (staysDeleted.test(name)) {
+            } else if (staysDeleted.test(name)
+                    && !MirrorConfigs.isMirrored(target.image(), owner)) {
                 omitted.put(
                         name,
                         "it was promoted and then deleted. Copy it again by starting a mirror with --topics %s, or leave it out with --exclude %s"
@@ -130,6 +135,15 @@ final class TopicCopy {
             plan.delays.add("Cannot compare the promoted topics: " + e.getMessage());
         }
         return plan;
+    }
+
+    /** Once a topic is promoted, each cluster logs the deliveries of its own webhooks. */
+    private static boolean hasOwnDeliveries(MetadataImage target, String name) {
+        Map<String, String> owner = target.configs(ConfigResource.topic(Companion.ownerOf(name)));
+        return Companion.ofName(name) == Companion.DELIVERIES
+                && !MirrorConfigs.isMirrored(target, name)
+                && owner.containsKey(MirrorConfigs.SOURCE)
+                && !MirrorConfigs.isMirrored(owner);
     }
 
     /**
@@ -185,26 +199,26 @@ final class TopicCopy {
         return !plan.changed.isEmpty() || !plan.grown.isEmpty() || !plan.created.isEmpty();
     }
 
-    /** A schedule follows its topic, because a copy without one could be promoted alone. */
+    /** A companion follows its owner, because a copy without one could be promoted alone. */
     private void create(TopicPlan plan) throws IOException {
         Map<String, NewTopic> topics = new LinkedHashMap<>();
-        List<NewTopic> schedules = new ArrayList<>();
+        List<NewTopic> companions = new ArrayList<>();
         for (NewTopic each : plan.created) {
-            if (ScheduleTopics.hasPrefix(each.name())) {
-                schedules.add(each);
+            if (Companion.isReserved(each.name()) && !plan.hasOutlivedOwner(each.name())) {
+                companions.add(each);
             } else {
                 topics.put(each.name(), each);
             }
         }
         plan.omitted.putAll(changes.create(List.copyOf(topics.values()), false));
         topics.keySet().removeAll(plan.omitted.keySet());
-        for (NewTopic schedule : List.copyOf(schedules)) {
-            String topic = ScheduleTopics.targetOf(schedule.name());
+        for (NewTopic companion : List.copyOf(companions)) {
+            String topic = Companion.ownerOf(companion.name());
             if (!topics.containsKey(topic) && clusters.router().image().topic(topic) == null) {
-                schedules.remove(schedule);
-                plan.omitted.put(schedule.name(), "it needs a copy of topic " + topic);
+                companions.remove(companion);
+                plan.omitted.put(companion.name(), "it needs a copy of topic " + topic);
             }
         }
-        plan.omitted.putAll(changes.create(schedules, false));
+        plan.omitted.putAll(changes.create(companions, false));
     }
 }

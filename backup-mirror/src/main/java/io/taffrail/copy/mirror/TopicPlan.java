@@ -18,9 +18,9 @@ import io.taffrail.kernel.config.ScheduleConfigs;
 import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.CanaryTopic;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicQueues;
@@ -142,7 +142,7 @@ final class TopicPlan {
     /** These describe the cluster that has them. */
     static boolean isInternal(PublicCluster.Topic topic) {
         String name = topic.name();
-        return (topic.isInternal() && !ScheduleTopics.hasPrefix(name))
+        return (topic.isInternal() && !Companion.isReserved(name))
                 || Names.matches(UNMARKED_INTERNAL, name)
                 || (StateTopics.contains(name) && !name.equals(StateTopics.SCHEMAS));
     }
@@ -155,8 +155,8 @@ final class TopicPlan {
         String name = topic.name();
         TopicImage existing = target.image().topic(name);
         MirroredTopic mirrored = existing == null ? null : MirroredTopic.of(target, existing);
-        if (existing == null && ScheduleTopics.hasPrefix(name)) {
-            createSchedule(topic);
+        if (existing == null && Companion.ofName(name) instanceof Companion kind) {
+            createCompanion(kind, topic);
         } else if (existing == null) {
             create(topic);
         } else if (mirrored == null || !mirrored.isFrom(source)) {
@@ -172,30 +172,37 @@ final class TopicPlan {
     }
 
     /** Its records must not reach any other topic than the copy of their own. */
-    private void createSchedule(PublicCluster.Topic schedule) {
-        TopicImage topic = target.image().topic(ScheduleTopics.targetOf(schedule.name()));
+    private void createCompanion(Companion kind, PublicCluster.Topic companion) {
+        TopicImage topic = target.image().topic(Companion.ownerOf(companion.name()));
         MirroredTopic copy = topic == null ? null : MirroredTopic.of(target, topic);
-        if (!schedule.isInternal()) {
+        if (!companion.isInternal()) {
             omitted.put(
-                    schedule.name(),
-                    "its name is reserved for delayed delivery. Leave it out with --exclude "
-                            + schedule.name());
+                    companion.name(),
+                    "its name is reserved for %s. Leave it out with --exclude %s"
+                            .formatted(kind.contents(), companion.name()));
         } else if (topic == null
+                || hasOutlivedOwner(companion.name())
                 || (copy != null
                         && !copy.isPromoted()
                         && copy.isFrom(source)
                         && copy.in(source) != null)) {
-            create(schedule);
+            create(companion);
         } else if (copy != null && copy.isPromoted()) {
             omitted.put(
-                    schedule.name(),
+                    companion.name(),
                     "its topic is already promoted. Leave it out with --exclude "
-                            + schedule.name());
+                            + companion.name());
         } else {
             omitted.put(
-                    schedule.name(),
+                    companion.name(),
                     "topic %s of the target is not the copy of its topic".formatted(topic.name()));
         }
+    }
+
+    /** Targets are copied without their topic once the source has deleted it, as webhooks are. */
+    boolean hasOutlivedOwner(String name) {
+        return Companion.ofName(name) == Companion.TARGETS
+                && !source.topics().containsKey(Companion.ownerOf(name));
     }
 
     private void create(PublicCluster.Topic topic) {
@@ -275,7 +282,7 @@ final class TopicPlan {
                     String value = key == null ? setting.value() : key.canonical(setting.value());
                     boolean isKept =
                             setting.isOverride()
-                                    || (!ScheduleTopics.hasPrefix(topic)
+                                    || (!Companion.isReserved(topic)
                                             && (INHERITED.contains(name)
                                                     || CopiedTiering.LIMITS.contains(name))
                                             && !value.equals(defaultOf(target, name)));

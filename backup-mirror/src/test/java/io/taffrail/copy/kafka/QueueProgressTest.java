@@ -3,6 +3,7 @@ package io.taffrail.copy.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.kernel.metadata.FieldWriter;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,24 @@ class QueueProgressTest {
                                         new Run(6, 8, 0, 0)),
                                 0))
                 .isEqualTo(QueueProgress.of(state(900, 6, 2, new Run(2, 5, 1, 0)), 0));
+    }
+
+    @Test
+    void aCopyKeepsTheBacklogsThatStartBeforeItsEnd() {
+        var out = new FieldWriter();
+        out.u8(1);
+        LongStream.of(1, 9, 1, 3, 0, 2, 0, 0, 0, 0, 2).forEach(out::number);
+        for (long key : new long[] {-5, 6}) {
+            out.fixed64(key);
+            LongStream.of(4, 1).forEach(out::number);
+        }
+        byte[] state = out.toBytes();
+
+        assertThat(QueueProgress.of(state, 0).backlogs()).isEqualTo(Map.of(-5L, 4L, 6L, 8L));
+        assertThat(QueueProgress.of(Positions.withoutEpochs(state, 9), 0))
+                .isEqualTo(QueueProgress.of(state, 0));
+        assertThat(QueueProgress.of(Positions.withoutEpochs(state, 7), 5).backlogs())
+                .isEqualTo(Map.of(-5L, 5L));
     }
 
     @Test

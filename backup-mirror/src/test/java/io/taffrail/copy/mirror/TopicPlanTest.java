@@ -3,6 +3,7 @@ package io.taffrail.copy.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import io.taffrail.copy.Names;
 import io.taffrail.copy.kafka.Outcome;
 import io.taffrail.copy.kafka.PublicCluster;
 import io.taffrail.copy.kafka.PublicCluster.Layout;
@@ -136,6 +137,8 @@ class TopicPlanTest {
         "__amazon_msk_canary, false, true",
         "__remote_log_metadata, false, true",
         "__mirror_status, false, true",
+        "__targets.events, true, false",
+        "__deliveries.events, true, false",
         "anything, true, true"
     })
     void onlyInternalTopicsAreLeftOut(String name, boolean isMarked, boolean isInternal) {
@@ -171,6 +174,40 @@ class TopicPlanTest {
 
         assertThat(plan(promoted).created.getFirst().settings())
                 .containsEntry("restore.former.topic.ids", "first,second,third");
+    }
+
+    @Test
+    void companionsFollowTheirTopicAndOnlyTargetsOutliveIt() {
+        assertThat(Names.selects(List.of("ev*"), List.of(), "__deliveries.events")).isTrue();
+        assertThat(Names.selects(List.of(), List.of("events"), "__targets.events")).isFalse();
+        apply(
+                new MetadataEvent.TopicCreated(
+                        new TopicImage(
+                                new UUID(0, 8),
+                                "gone",
+                                false,
+                                List.of(PartitionImage.created(0, List.of(1), List.of(1))))));
+        List<String> names = List.of("__targets.gone", "__deliveries.gone");
+        var settings =
+                new Outcome<>((short) 0, null, Map.of("retention.ms", new Setting("1000", false)));
+
+        var plan =
+                new TopicPlan(
+                        SOURCE,
+                        names.stream()
+                                .map(name ->
+                                        new PublicCluster.Topic(
+                                                name, new UUID(0, 9), 1, 1, Map.of(), true))
+                                .toList(),
+                        Map.of(names.get(0), settings, names.get(1), settings),
+                        new Router.Metadata(target, Map.of()));
+
+        assertThat(plan.omitted).containsOnlyKeys("__deliveries.gone");
+        assertThat(plan.created)
+                .singleElement()
+                .satisfies(targets ->
+                        assertThat(targets.settings())
+                                .containsOnlyKeys("mirror.source", "mirror.in.progress"));
     }
 
     private void addStore() {

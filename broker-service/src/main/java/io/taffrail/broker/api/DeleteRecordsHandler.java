@@ -6,6 +6,8 @@ import io.taffrail.broker.partition.RecordsDeleted;
 import io.taffrail.kernel.config.DeletionProtection;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.Companion;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -97,7 +99,13 @@ final class DeleteRecordsHandler implements ApiHandler {
             return CompletableFuture.completedFuture(null);
         }
         TopicImage image = images.get().topic(topic);
-        if (StateTopics.contains(topic) || (image != null && image.internal())) {
+        // A copy of a companion starts where its original does.
+        boolean isCopied =
+                Companion.isReserved(topic)
+                        && MirrorConfigs.isCopying(
+                                images.get().configs(ConfigResource.topic(topic)))
+                        && exchange.access().isUnlimited();
+        if (StateTopics.contains(topic) || (image != null && image.internal() && !isCopied)) {
             result.setErrorCode(ErrorTable.code(ErrorCode.INVALID_TOPIC_EXCEPTION));
             return CompletableFuture.completedFuture(null);
         }

@@ -10,6 +10,7 @@ import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -200,7 +201,7 @@ public final class Partitions {
 
         Set<String> differing = next.topicsDifferingFrom(before);
         Collection<TopicImage> changed =
-                isAllNew ? next.topics() : existing(withSchedules(differing), next);
+                isAllNew ? next.topics() : existing(withCompanions(differing), next);
         ports.store()
                 .follow(
                         next,
@@ -223,7 +224,7 @@ public final class Partitions {
         for (TopicImage topic : changed) {
             LogConfig config =
                     StateTopics.contains(topic.name())
-                                    || ScheduleTopics.is(topic)
+                                    || Companion.of(topic) != null
                                     || RetentionHold.dependsOnReaders(next, topic.name())
                             ? LogConfigs.of(effective, topic.name())
                             : logConfigs.computeIfAbsent(
@@ -258,10 +259,10 @@ public final class Partitions {
         }
     }
 
-    /** A schedule's limits follow those of its topic. */
-    private static Set<String> withSchedules(Set<String> topics) {
+    /** A companion's limits follow those of its owner. */
+    private static Set<String> withCompanions(Set<String> topics) {
         Set<String> all = new TreeSet<>(topics);
-        topics.forEach(topic -> all.add(ScheduleTopics.of(topic)));
+        topics.forEach(topic -> Companion.ALL.forEach(kind -> all.add(kind.nameFor(topic))));
         return all;
     }
 
@@ -271,7 +272,7 @@ public final class Partitions {
 
     /** Why the sender must not write to the partition, or null. */
     public @Nullable Rejection writeRejection(Partition partition, BooleanSupplier isNode) {
-        Rejection reserved = StateTopics.writeRejection(partition.id().topic());
+        Rejection reserved = StateTopics.writeRejection(image, partition.id().topic());
         if (reserved == null) {
             return PassiveMode.rejection(image, partition.id().topic());
         }

@@ -77,8 +77,9 @@ public record AclText(
             return "No topic has the name '%s'. Use one ACL for each topic, without spaces."
                     .formatted(name);
         }
-        if (isTopic && name.startsWith("__scheduled.")) {
-            return "The schedule %s has the ACLs of its topic. Name that topic.".formatted(name);
+        if (isTopic && name.matches("(?s)__(scheduled|targets|deliveries)\\..*")) {
+            return "The internal topic %s has the ACLs of its topic. Name that topic."
+                    .formatted(name);
         }
         return type.equals("USER") && !isPrefix && !name.startsWith("User:")
                 ? "The name of a USER resource includes its type. Use User:%s.".formatted(name)

@@ -13,10 +13,12 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.metadata.WebhookTopics;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -78,7 +80,11 @@ final class CreateTopicsHandler implements ApiHandler {
                     name ->
                             repeated.contains(name)
                                     ? rejected("topic %s is listed more than once", name)
-                                    : create(topic, request, requestMutations));
+                                    : create(
+                                            topic,
+                                            request,
+                                            requestMutations,
+                                            exchange.isFromNode()));
         }
         Proposer.whenAll(
                 creations.values().stream().map(Creation::reply).toList(),
@@ -98,7 +104,8 @@ final class CreateTopicsHandler implements ApiHandler {
     private Creation create(
             CreatableTopic topic,
             CreateTopicsRequestData request,
-            Mutations.OfRequest requestMutations) {
+            Mutations.OfRequest requestMutations,
+            boolean isFromNode) {
         var effective = new EffectiveConfigs(proposer.image(), NOT_A_BROKER, defaults);
         boolean isAssigned = !topic.assignments().isEmpty();
         if (isAssigned && (topic.numPartitions() != -1 || topic.replicationFactor() != -1)) {
@@ -121,6 +128,12 @@ final class CreateTopicsHandler implements ApiHandler {
         // topics.
         if (configs.containsKey(BackupConfigs.IN_PROGRESS)) {
             configs.keySet().removeAll(MirrorConfigs.NAMES);
+        }
+        if (!isFromNode
+                && !MirrorConfigs.isCopying(configs)
+                && WebhookTopics.writeRejection(proposer.image(), topic.name())
+                        instanceof Rejection why) {
+            return rejected(why.reason(), "%s", why.message());
         }
         var absent = CreationDefaults.of(topic.name(), configs, effective, proposer.image());
         absent.configs().forEach(configs::putIfAbsent);
@@ -195,7 +208,7 @@ final class CreateTopicsHandler implements ApiHandler {
                 result.setNumPartitions(made.partitions())
                         .setReplicationFactor((short) made.replicationFactor())
                         .setConfigs(
-                                StateTopics.contains(name) || ScheduleTopics.hasPrefix(name)
+                                StateTopics.contains(name) || Companion.isReserved(name)
                                         ? configs(name, own)
                                         : configsByOverrides.computeIfAbsent(
                                                 own, _ -> configs(name, own)));

@@ -12,12 +12,12 @@ import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.config.TransactionConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.mirror.MirrorStatus;
 import java.util.HashMap;
@@ -39,8 +39,8 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
             Map<String, String> own,
             EffectiveConfigs effective,
             MetadataImage image) {
-        if (ScheduleTopics.is(image, topic)) {
-            return ofSchedule(ScheduleTopics.targetOf(topic), image);
+        if (Companion.of(image, topic) instanceof Companion kind) {
+            return ofCompanion(kind, Companion.ownerOf(topic), image);
         }
         return switch (topic) {
             case StateTopics.SCHEMAS ->
@@ -106,14 +106,17 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
                 : own;
     }
 
-    /** Pending records have as many replicas as those of their topic. */
-    private static CreationDefaults ofSchedule(String topic, MetadataImage image) {
-
-        PartitionImage first = image.partition(topic, 0);
+    /** A companion has as many replicas as its owner. */
+    private static CreationDefaults ofCompanion(Companion kind, String owner, MetadataImage image) {
+        PartitionImage first = image.partition(owner, 0);
         return new CreationDefaults(
                 1,
                 first == null ? DefaultReplicas.possible(image) : first.targetReplicas().size(),
-                ScheduleConfigs.DEFAULTS);
+                switch (kind) {
+                    case SCHEDULE -> ScheduleConfigs.DEFAULTS;
+                    case TARGETS -> Map.of(TopicConfigs.CLEANUP_POLICY, "compact");
+                    case DELIVERIES -> Map.of(TopicConfigs.CLEANUP_POLICY, "delete");
+                });
     }
 
     private static CreationDefaults ofQueueState(EffectiveConfigs effective, MetadataImage image) {

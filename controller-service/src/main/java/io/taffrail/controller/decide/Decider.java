@@ -61,7 +61,7 @@ public final class Decider {
      */
     public static Decision<MetadataEvent, CommandReply> decide(
             MetadataImage image, long index, StampedCommand stamped) {
-        var decision = decided(image, index, stamped);
+        var decision = CompanionRules.completing(image, decided(image, index, stamped));
         decision = ClusterSettingsRules.completing(image, index, stamped.command(), decision);
         decision = CompactionHistory.completing(image, index, decision);
         decision = DefaultReplicasRules.completing(image, stamped.command(), decision);

@@ -72,16 +72,20 @@ public final class FeatureRules {
         return command instanceof UpdateFeature update
                 ? unsupported(update).or(() -> downgrade(image, update))
                 : checkLevel(image, command)
+                        .or(() -> checkLevel(image, WebhookRules.levelNeeded(command)))
                         .or(() -> LevelGatedSettings.checkPerBroker(command))
                         .or(() -> NotificationRules.rejection(command))
                         .or(() -> UserRules.rejection(image, command))
-                        .or(() -> ScheduleRules.rejection(image, command))
+                        .or(() -> CompanionRules.rejection(image, command))
                         .or(() -> StateTopicRules.rejection(image, command));
     }
 
     /** Rejects a command that requires a higher level, or returns empty. */
     static Optional<Rejected> checkLevel(MetadataImage image, ControllerCommand command) {
-        short needed = levelNeeded(command);
+        return checkLevel(image, levelNeeded(command));
+    }
+
+    private static Optional<Rejected> checkLevel(MetadataImage image, short needed) {
         short present = image.featureLevel(RULES);
         return present >= needed
                 ? Optional.empty()

@@ -11,9 +11,9 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.StateTopicConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public final class StateTopicRules {
     private static Optional<Rejected> rejection(
             MetadataImage image, String topic, ConfigEdit edit) {
         String value = edit.value();
-        if (value == null || !(StateTopics.contains(topic) || ScheduleTopics.is(image, topic))) {
+        if (value == null || !(StateTopics.contains(topic) || Companion.of(image, topic) != null)) {
             return Optional.empty();
         }
         return switch (edit.operation()) {

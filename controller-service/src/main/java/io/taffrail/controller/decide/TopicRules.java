@@ -15,6 +15,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.CanaryTopic;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
@@ -26,7 +27,6 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicNames;
@@ -51,7 +51,7 @@ final class TopicRules {
             MetadataImage image, CreateTopic command, long seed) {
         Optional<Rejected> rejection =
                 nameRejection(image, command.name())
-                        .or(() -> ScheduleRules.creationRejection(image, command))
+                        .or(() -> CompanionRules.creationRejection(image, command))
                         .or(() -> TopicConfigs.rejection(command.configs()).map(Rejected::new))
                         .or(() ->
                                 TierSettingsRules.rejection(
@@ -88,11 +88,14 @@ final class TopicRules {
                     "topic %s stores coordinator state and cannot be deleted: delete the groups instead",
                     topic.name());
         }
+        if (CompanionRules.deletionRejection(image, topic).orElse(null) instanceof Rejected used) {
+            return Decision.unchanged(used);
+        }
         Rejection protection = DeletionProtection.rejection(image, topic.name());
         if (protection != null) {
             return reject(protection.reason(), "%s", protection.message());
         }
-        return new Decision<>(ScheduleRules.deletion(image, topic), new Accepted());
+        return new Decision<>(CompanionRules.deletion(image, topic), new Accepted());
     }
 
     static Decision<MetadataEvent, CommandReply> addPartitions(
@@ -186,7 +189,7 @@ final class TopicRules {
         return isCanaryTopic
                 || isIdempotencyTopic
                 || isMirrorStatus
-                || ScheduleTopics.is(image, name)
+                || Companion.of(image, name) != null
                 || INTERNAL.contains(name);
     }
 

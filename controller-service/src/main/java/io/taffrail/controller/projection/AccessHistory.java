@@ -102,16 +102,24 @@ final class AccessHistory {
     }
 
     private static @Nullable Map<String, ?> facts(@Nullable Webhook webhook) {
-        return webhook == null
-                ? null
-                : new TreeMap<>(
-                        Map.of(
-                                "origin",
-                                webhook.origin(),
-                                "creator",
-                                webhook.creator().principal().toString(),
-                                "concurrency",
-                                webhook.concurrency()));
+        if (webhook == null) {
+            return null;
+        }
+        var facts = new TreeMap<String, Object>();
+        facts.put("creator", webhook.creator().principal().toString());
+        facts.put("concurrency", webhook.concurrency());
+        if (webhook.hasTargets()) {
+            facts.put("targets", true);
+        } else {
+            facts.put("origin", webhook.origin());
+        }
+        if (!webhook.format().headers().isEmpty()) {
+            facts.put("headerNames", new TreeSet<>(webhook.format().headers().keySet()));
+        }
+        if (webhook.format().isValueOnly()) {
+            facts.put("body", "value");
+        }
+        return facts;
     }
 
     private static Description inbound(

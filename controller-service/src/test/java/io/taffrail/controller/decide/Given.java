@@ -97,6 +97,11 @@ final class Given {
             lastEvents = List.of();
             return rejection.get();
         }
+        return replay(command);
+    }
+
+    /** Decides a command that an earlier release has logged. */
+    CommandReply replay(ControllerCommand command) {
         index++;
         var stamped =
                 new StampedCommand(new CommandStamp(1_000 + index, seed++, "User:test"), command);

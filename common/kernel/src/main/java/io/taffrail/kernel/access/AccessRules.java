@@ -17,8 +17,12 @@ public final class AccessRules {
     /** Allows everything to everyone. */
     public static final AccessRules NONE = new AccessRules(AccessSettings.OFF, AccessImage.EMPTY);
 
-    /** With this prefix, a name stands for the pending records of a topic, and has its ACLs. */
+    // With one of these prefixes, a name is that of a topic's companion, and has the topic's ACLs.
     public static final String SCHEDULE_PREFIX = "__scheduled.";
+    public static final String TARGETS_PREFIX = "__targets.";
+    public static final String DELIVERIES_PREFIX = "__deliveries.";
+    private static final List<String> COMPANION_PREFIXES =
+            List.of(SCHEDULE_PREFIX, TARGETS_PREFIX, DELIVERIES_PREFIX);
 
     /** A name that no resource has, so that only wildcard ACLs apply to it. */
     private static final String NO_NAME = "\0";
@@ -61,9 +65,7 @@ public final class AccessRules {
         if (caller.isNode() || settings.superUsers().contains(caller.principal())) {
             return new AccessDecision(true, AccessDecision.Reason.SUPER_USER, List.of());
         }
-        boolean isSchedule = kind == ResourceKind.TOPIC && name.startsWith(SCHEDULE_PREFIX);
-        List<Acl> acls =
-                image.aclsFor(kind, isSchedule ? name.substring(SCHEDULE_PREFIX.length()) : name);
+        List<Acl> acls = image.aclsFor(kind, kind == ResourceKind.TOPIC ? ownerOf(name) : name);
         if (acls.isEmpty()) {
             boolean needsAcl =
                     kind == ResourceKind.USER
@@ -86,6 +88,15 @@ public final class AccessRules {
         return allowing.isEmpty()
                 ? new AccessDecision(false, AccessDecision.Reason.NOT_ALLOWED, acls)
                 : new AccessDecision(true, AccessDecision.Reason.ALLOWED, allowing);
+    }
+
+    private static String ownerOf(String topic) {
+        for (String prefix : COMPANION_PREFIXES) {
+            if (topic.startsWith(prefix)) {
+                return topic.substring(prefix.length());
+            }
+        }
+        return topic;
     }
 
     private final class ByAcls implements Access {

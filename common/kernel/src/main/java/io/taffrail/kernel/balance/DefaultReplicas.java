@@ -7,13 +7,13 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TransactionConfigs;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.QueueStateTopic;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
@@ -66,9 +66,9 @@ public final class DefaultReplicas {
         if (!isMarked(image, topic) || of(topic) >= FACTOR) {
             return false;
         }
-        if (ScheduleTopics.is(topic)) {
-            return image.topic(ScheduleTopics.targetOf(topic.name())) instanceof TopicImage target
-                    && (of(target) >= FACTOR || grows(image, configs, target));
+        if (Companion.of(topic) != null
+                && image.topic(Companion.ownerOf(topic.name())) instanceof TopicImage owner) {
+            return of(owner) >= FACTOR || grows(image, configs, owner);
         }
         return isUnopposed(configs, topic.name());
     }

@@ -4,9 +4,9 @@ import static io.taffrail.kernel.config.ConfigConstraint.any;
 
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -26,14 +26,13 @@ public final class DeletionProtection {
                 "Whether requests to delete the topic or to purge its records are rejected, also for super users. Retention and compaction still apply. A copy is protected once it is restored or promoted.");
     }
 
-    /** Why the topic cannot be deleted or purged, or null. A schedule is as safe as its topic. */
+    /** Why the topic cannot be deleted or purged, or null. A companion is as safe as its owner. */
     public static @Nullable Rejection rejection(MetadataImage image, String topic) {
         Map<String, String> own = image.configs(ConfigResource.topic(topic));
         // A copy must be able to follow its original, and to start again.
-        boolean isCopying =
-                MirrorConfigs.isMirrored(own) || own.containsKey(BackupConfigs.IN_PROGRESS);
-        if (!isCopying && ScheduleTopics.is(image, topic)) {
-            return rejection(image, ScheduleTopics.targetOf(topic));
+        boolean isCopying = MirrorConfigs.isCopying(own);
+        if (!isCopying && Companion.of(image, topic) != null) {
+            return rejection(image, Companion.ownerOf(topic));
         }
         return Boolean.parseBoolean(own.getOrDefault(ENABLE, "").strip()) && !isCopying
                 ? new Rejection(

@@ -3,6 +3,7 @@ package io.taffrail.kernel.config;
 import io.taffrail.kernel.config.ConfigKey.Synonym;
 import io.taffrail.kernel.config.ConfigValue.Candidate;
 import io.taffrail.kernel.config.StateTopicConfigs.Requirement;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -132,8 +133,8 @@ public final class EffectiveConfigs {
                             instanceof String kept) {
                 value = withDefault(value, kept);
             }
-            if (ScheduleTopics.is(image, topic)) {
-                return withOverrideOf(ScheduleTopics.targetOf(topic), own, value);
+            if (Companion.of(image, topic) != null) {
+                return withOverrideOf(Companion.ownerOf(topic), own, value);
             }
         }
         Requirement required = StateTopicConfigs.requirement(image, topic, key.name());
@@ -159,7 +160,7 @@ public final class EffectiveConfigs {
         return new ConfigValue(key, candidates);
     }
 
-    /** A schedule is as durable as its topic, unless it has an override of its own. */
+    /** A companion is as durable as its owner, unless it has an override of its own. */
     private ConfigValue withOverrideOf(String topic, Map<String, String> own, ConfigValue value) {
         String name = value.key().name();
         String inherited = image.configs(ConfigResource.topic(topic)).get(name);

@@ -60,6 +60,11 @@ public final class MirrorConfigs {
         return Boolean.parseBoolean(overrides.getOrDefault(IN_PROGRESS, "").strip());
     }
 
+    /** Whether a mirror or a restore writes a topic with these overrides. */
+    public static boolean isCopying(Map<String, String> overrides) {
+        return isMirrored(overrides) || overrides.containsKey(BackupConfigs.IN_PROGRESS);
+    }
+
     /**
      * @param changes new values by name; null deletes a setting, except {@link #SOURCE}
      */

@@ -2,11 +2,11 @@ package io.taffrail.kernel.config;
 
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The required settings of the {@link StateTopics} and of schedules. {@link EffectiveConfigs} skips
- * any value that violates a requirement, whether it is a cluster default or an override that an
- * earlier release accepted.
+ * The required settings of the {@link StateTopics} and of {@link Companion companions}. {@link
+ * EffectiveConfigs} skips any value that violates a requirement, whether it is a cluster default or
+ * an override that an earlier release accepted.
  */
 public final class StateTopicConfigs {
 
@@ -50,6 +50,8 @@ public final class StateTopicConfigs {
                     TopicConfigs.CLEANUP_POLICY, "compact",
                     TopicConfigs.SEGMENT_BYTES, Integer.toString(8 << 20),
                     TopicConfigs.MAX_MESSAGE_BYTES, Integer.toString(8 << 20));
+
+    private static final long DAY_MS = 86_400_000;
 
     private static final String LOSES_STATE = "state could be lost";
     private static final String KEEPS_VALUES = "delivered values could stay readable";
@@ -102,7 +104,41 @@ public final class StateTopicConfigs {
                                     "CreateTime",
                                     "generated ids depend on the timestamp")));
 
+    private static final Map<String, Requirement> TARGETS =
+            requirements(
+                    Map.of(
+                            TopicConfigs.CLEANUP_POLICY,
+                                    new Requirement(
+                                            Kind.EXACTLY, "compact", "targets could be lost"),
+                            TopicConfigs.DELETE_RETENTION_MS,
+                                    atLeastDefault(
+                                            TopicConfigs.DELETE_RETENTION_MS,
+                                            "a gateway could miss a deletion"),
+                            // Replaced secrets are removed within a day.
+                            TopicConfigs.MAX_COMPACTION_LAG_MS, ownDefault(DAY_MS),
+                            TopicConfigs.MIN_COMPACTION_LAG_MS, ownDefault(0),
+                            TopicConfigs.SEGMENT_BYTES, ownDefault(16 << 20)));
+
+    /** Retention deletes whole segments, so they are a fraction of its limits. */
+    private static final Map<String, Requirement> DELIVERIES =
+            requirements(
+                    Map.of(
+                            TopicConfigs.CLEANUP_POLICY,
+                                    new Requirement(
+                                            Kind.EXACTLY,
+                                            "delete",
+                                            "the history of records would be incomplete"),
+                            TopicConfigs.RETENTION_MS, ownDefault(7 * DAY_MS),
+                            TopicConfigs.RETENTION_BYTES, ownDefault(1 << 30),
+                            TopicConfigs.SEGMENT_MS, ownDefault(DAY_MS),
+                            TopicConfigs.SEGMENT_BYTES, ownDefault(64 << 20)));
+
     private StateTopicConfigs() {}
+
+    /** No override violates it, so it names no harm. */
+    private static Requirement ownDefault(long value) {
+        return new Requirement(Kind.UNLESS_OVERRIDDEN, Long.toString(value), "");
+    }
 
     private static Map<String, Requirement> requirements(Map<String, Requirement> specific) {
         var all = new HashMap<>(specific);
@@ -137,7 +173,13 @@ public final class StateTopicConfigs {
                     StateTopics.SCHEMAS ->
                     COMPACTED.get(name);
             case IdempotencyTopic.NAME -> KEYS.get(name);
-            default -> ScheduleTopics.is(image, topic) ? SCHEDULE.get(name) : null;
+            default ->
+                    switch (Companion.of(image, topic)) {
+                        case null -> null;
+                        case SCHEDULE -> SCHEDULE.get(name);
+                        case TARGETS -> TARGETS.get(name);
+                        case DELIVERIES -> DELIVERIES.get(name);
+                    };
         };
     }
 

@@ -70,6 +70,13 @@ public final class StateTopics {
                 : null;
     }
 
+    /** Likewise, including the topics of webhooks. */
+    public static @Nullable Rejection writeRejection(MetadataImage image, String topic) {
+        return writeRejection(topic) instanceof Rejection why
+                ? why
+                : WebhookTopics.writeRejection(image, topic);
+    }
+
     /** Why the topic cannot be deleted or purged, with the remedy; empty for any other topic. */
     public static Optional<String> deletionRejection(String topic) {
         return Optional.ofNullable(CONTENTS.get(topic))

@@ -6,11 +6,13 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.LetterCase;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicNames;
+import io.taffrail.kernel.metadata.WebhookTopics;
 import io.taffrail.protocol.access.AuthorizedOperations;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -89,6 +91,7 @@ public final class MetadataHandler implements ApiHandler {
         var request = exchange.request(MetadataRequestData.class);
         MetadataImage image = images.get();
         Set<String> missing = missing(exchange.version(), request, image);
+        missing.removeIf(WebhookTopics::hasPrefix);
         Set<String> schedules = takeSchedules(missing, image, exchange.access());
         if (!missing.isEmpty()
                 && !configs.apply(image).brokerBoolean(BrokerConfigs.AUTO_CREATE_TOPICS_ENABLE)) {
@@ -202,8 +205,8 @@ public final class MetadataHandler implements ApiHandler {
         response.setTopics(new MetadataResponseTopicCollection(count + 1));
         if (all) {
             for (TopicImage topic : image.topics()) {
-                // A pattern subscription of librdkafka would receive the pending records at once.
-                if (!ScheduleTopics.is(topic) || exchange.skipsInternalTopics()) {
+                // A pattern subscription of librdkafka would include companions.
+                if (Companion.of(topic) == null || exchange.skipsInternalTopics()) {
                     response.topics().add(describe(topic, image));
                 }
             }

@@ -19,12 +19,12 @@ import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Plan;
@@ -112,8 +112,8 @@ final class RebalanceDraft {
                     chosen == null
                             || chosen.contains(topic.name())
                             || (scope != Scope.GROW
-                                    && ScheduleTopics.is(topic)
-                                    && chosen.contains(ScheduleTopics.targetOf(topic.name())));
+                                    && Companion.of(topic) != null
+                                    && chosen.contains(Companion.ownerOf(topic.name())));
             for (PartitionImage each : topic.partitions()) {
                 boolean isMovable = isChosen && each.hasLeader();
                 if (!each.hasLeader()

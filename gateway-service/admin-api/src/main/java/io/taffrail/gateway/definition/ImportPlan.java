@@ -11,6 +11,7 @@ import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicNames;
+import io.taffrail.kernel.metadata.WebhookTopics;
 import io.taffrail.plan.MirroredChanges;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.PlanException;
@@ -138,6 +139,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                     existing == null
                             ? CoordinatedTopics.contains(topic.name())
                                     || topic.name().equals(CanaryTopic.NAME)
+                                    || WebhookTopics.hasPrefix(topic.name())
                             : existing.internal();
             if (isInternal) {
                 addError(

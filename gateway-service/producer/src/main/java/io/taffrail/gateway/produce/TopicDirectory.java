@@ -162,7 +162,7 @@ public final class TopicDirectory {
     private @Nullable Rejection writeRejection(String name, CallerAccess caller) {
         Rejection rejection = caller.rejection(Operation.WRITE, ResourceKind.TOPIC, name);
         if (rejection == null) {
-            rejection = StateTopics.writeRejection(name);
+            rejection = StateTopics.writeRejection(metadata.image(), name);
         }
         if (rejection == null) {
             rejection = PassiveMode.rejection(metadata.image(), name);

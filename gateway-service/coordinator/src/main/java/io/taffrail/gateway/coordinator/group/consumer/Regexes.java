@@ -5,8 +5,8 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.RegexResolved;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.RegexResolved.Resolution;
 import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.metadata.Companion;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.ScheduleTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -65,7 +65,7 @@ final class Regexes {
             throws UnusableRegex {
         List<String> names =
                 turn.image().topics().stream()
-                        .filter(topic -> !ScheduleTopics.is(topic))
+                        .filter(topic -> Companion.of(topic) == null)
                         .map(TopicImage::name)
                         .filter(isVisible)
                         .toList();
