@@ -79,7 +79,7 @@ public final class Times {
      *
      * @throws PlanException if the position is a date or a time without an offset
      */
-    static void requireOffset(String position) {
+    public static void requireOffset(String position) {
         String text = position.strip().replaceFirst("^s?@", "");
         Matcher time = TIME.matcher(text);
         if (time.matches() && time.group(3) == null && instantOrNull(text) != null) {

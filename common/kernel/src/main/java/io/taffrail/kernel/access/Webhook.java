@@ -1,6 +1,5 @@
 package io.taffrail.kernel.access;
 
-import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -98,7 +97,7 @@ public record Webhook(
 
     /** Whether it uses nothing that needs the rules level of targets. */
     public boolean isPlain() {
-        return !hasTargets() && format.equals(Format.PLAIN);
+        return !hasTargets() && format.equals(Format.PLAIN) && !url.contains("{");
     }
 
     /** The URL without its path and query, which can contain a credential. */
@@ -107,8 +106,7 @@ public record Webhook(
     }
 
     public static String origin(String url) {
-        URI uri = URI.create(url);
-        return uri.getScheme() + "://" + uri.getRawAuthority();
+        return url.replaceFirst("(?s)^([^/?#]*//[^/?#]*).*", "$1");
     }
 
     @Override

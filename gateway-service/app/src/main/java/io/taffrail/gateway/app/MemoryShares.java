@@ -60,6 +60,11 @@ public record MemoryShares(long heapBytes) {
         return Math.min(heapBytes / 8, 128L << 20);
     }
 
+    /** The limit for the targets of webhooks, beyond which none can be added. */
+    public long targetBytes() {
+        return heapBytes / 8;
+    }
+
     /** The limit for the bodies of inbound requests whose signatures are not verified yet. */
     public long unverifiedBytes() {
         return heapBytes / 16;

@@ -33,6 +33,8 @@ import io.taffrail.gateway.rest.inbound.InboundAdministration;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.read.AckEndpoint;
 import io.taffrail.gateway.rest.schedule.ScheduleEndpoint;
+import io.taffrail.gateway.rest.support.RecordEndpoint;
+import io.taffrail.gateway.rest.support.Replays;
 import io.taffrail.gateway.rest.v2.ConsumersServlet;
 import io.taffrail.gateway.rest.webhook.WebhookEndpoint;
 import io.taffrail.gateway.rest.write.AbandonedUploads;
@@ -364,6 +366,8 @@ class RecordsConfiguration {
         scheduled.addTo(servlet);
         upgrades.addTo(servlet);
         inbound.addTo(servlet);
+        new RecordEndpoint(webhooks.calls()).addTo(servlet);
+        new Replays(webhooks.calls()).addTo(servlet);
         return new ServletRegistrationBean<>(servlet, "/topics", "/topics/*");
     }
 

@@ -7,6 +7,10 @@ import io.micrometer.core.instrument.Timer;
 import io.taffrail.gateway.access.CallerPermissions;
 import io.taffrail.gateway.app.signin.HttpAuthentication;
 import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.clusterclient.ClusterAdmin;
+import io.taffrail.gateway.clusterclient.ConditionalWriter;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.PartitionWriter;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
@@ -15,6 +19,8 @@ import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.webhook.WebhookEndpoint;
 import io.taffrail.gateway.webhook.AllowList;
 import io.taffrail.gateway.webhook.SystemResolver;
+import io.taffrail.gateway.webhook.TargetMemory;
+import io.taffrail.gateway.webhook.WebhookLogs;
 import io.taffrail.gateway.webhook.WebhookServices;
 import io.taffrail.gateway.webhook.WebhookStatus.State;
 import io.taffrail.gateway.webhook.WebhookWorkers;
@@ -39,10 +45,13 @@ class WebhooksConfiguration {
             QueueServices queues,
             CallerPermissions permissions,
             HttpAuthentication authentication,
+            ClusterAdmin admin,
+            PartitionReader reader,
+            PartitionWriter writer,
+            ConditionalWriter conditionalWriter,
             MeterRegistry meters) {
-        var memory =
-                new DeliveryMemory(
-                        new MemoryShares(NodeMemory.OF_PROCESS.heapBytes()).webhookBytes());
+        var shares = new MemoryShares(NodeMemory.OF_PROCESS.heapBytes());
+        var memory = new DeliveryMemory(shares.webhookBytes());
         var workers =
                 new WebhookWorkers(
                         new WebhookServices(
@@ -53,6 +62,13 @@ class WebhooksConfiguration {
                                 new AllowList(properties.webhookTargets()),
                                 new SystemResolver(),
                                 memory,
+                                new TargetMemory(shares.targetBytes()),
+                                new WebhookLogs(
+                                        queues.metadata(),
+                                        admin,
+                                        reader,
+                                        writer,
+                                        conditionalWriter),
                                 attemptMeters(meters)));
         for (State state : State.values()) {
             Gauge.builder("taffrail.webhooks", workers, each -> each.count(state))

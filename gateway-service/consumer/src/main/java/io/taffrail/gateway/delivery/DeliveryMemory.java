@@ -59,6 +59,14 @@ public final class DeliveryMemory {
         private long sharedBytes;
         private boolean isClosed;
 
+        /** How many requests fit if it has no bodies, and the shared half has room. */
+        int requestsMax() {
+            synchronized (DeliveryMemory.this) {
+                return (int)
+                        ((bytesMax / 2 / Math.max(1, accounts) + bytesMax / 8) / REQUEST_BYTES);
+            }
+        }
+
         private boolean fitsDedicatedPart(long bytes) {
             return dedicatedBytes + bytes <= bytesMax / 2 / accounts
                     && totalDedicatedBytes + bytes <= bytesMax / 2;

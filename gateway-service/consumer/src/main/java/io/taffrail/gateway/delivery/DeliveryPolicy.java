@@ -40,6 +40,8 @@ public final class DeliveryPolicy {
         static final Settlement RELEASE =
                 new Settlement(Action.RELEASE, QueueCommand.GROUP_DEFAULT);
         static final Settlement REJECT = new Settlement(Action.REJECT, QueueCommand.GROUP_DEFAULT);
+        public static final Settlement PASS =
+                new Settlement(Action.PASS, QueueCommand.GROUP_DEFAULT);
         public static final Settlement RETURN = new Settlement(Action.RETURN, 0);
     }
 

@@ -4,6 +4,7 @@ import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.delivery.DeliveryMemory.Priority;
 import io.taffrail.gateway.delivery.DeliveryMemory.Reservation;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
+import io.taffrail.kernel.runtime.RecordRate;
 import io.taffrail.kernel.runtime.Retries;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import java.util.ArrayDeque;
@@ -15,11 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends and settles a webhook's locked records as its {@link DeliveryPolicy} decides. Used by one
- * thread.
- */
-public final class Dispatcher {
+/** Sends the records of a webhook with one URL, as its {@link DeliveryPolicy} decides. */
+public final class Dispatcher implements Dispatch {
+
+    /** Requests are paced evenly. This makes up for a worker that wakes late. */
+    static final long BURST_MS = 20;
+
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(2);
     private static final Settlement POSTPONE = new Settlement(Action.RETURN, 250);
 
@@ -29,6 +31,11 @@ public final class Dispatcher {
         long nowMs();
 
         Retries retries();
+
+        /** In records per second; 0 for none. */
+        default double rateLimit() {
+            return 0;
+        }
 
         /** Passes the result later, on the dispatcher's thread. */
         void send(Message message, Consumer<Attempt> onResult);
@@ -43,6 +50,7 @@ public final class Dispatcher {
     private final long startWithinMs;
     private final DeliveryMemory.Account memory;
     private final Ports ports;
+    private final RecordRate rate = new RecordRate(BURST_MS);
     private final Deque<WebhookDelivery> waiting = new ArrayDeque<>();
     private final Map<WebhookRecordId, WebhookDelivery> inFlight = new HashMap<>();
     private boolean hasFailedSlowly;
@@ -64,20 +72,24 @@ public final class Dispatcher {
         this.ports = ports;
     }
 
+    @Override
     public boolean isSlowed() {
         return policy.isSlowed();
     }
 
-    /** No record is sent before this time. */
+    @Override
     public long notBeforeMs() {
-        return policy.notBeforeMs();
+        return ports.rateLimit() == 0
+                ? policy.notBeforeMs()
+                : Math.max(policy.notBeforeMs(), rate.nextMs());
     }
 
-    /** How many additional records to lock now. */
+    @Override
     public int wanted() {
         return policy.wanted(waiting.size(), ports.nowMs());
     }
 
+    @Override
     public Priority priority() {
         if (policy.isHealthy()) {
             return Priority.HEALTHY;
@@ -85,15 +97,19 @@ public final class Dispatcher {
         return hasFailedSlowly ? Priority.HANGING : Priority.UNPROVEN;
     }
 
+    @Override
     public void add(List<WebhookDelivery> deliveries) {
         waiting.addAll(deliveries);
     }
 
-    /** Starts the requests that may start now. */
+    @Override
     public void dispatch() {
         returnExpiring();
         long nowMs = ports.nowMs();
-        while (!waiting.isEmpty() && policy.mayStart(nowMs)) {
+        double limit = ports.rateLimit();
+        while (!waiting.isEmpty()
+                && policy.mayStart(nowMs)
+                && (limit == 0 || rate.available(limit, nowMs) > 0)) {
             // One request always starts, or bodies that fill the memory would never be sent.
             Reservation connection =
                     inFlight.isEmpty()
@@ -103,10 +119,13 @@ public final class Dispatcher {
                 break;
             }
             send(waiting.removeFirst(), connection);
+            if (limit > 0) {
+                rate.spend(1, limit, nowMs);
+            }
         }
     }
 
-    /** Returns the records whose locks are too old for a request. */
+    @Override
     public void returnExpiring() {
         while (!waiting.isEmpty()
                 && ports.nowMs() - waiting.getFirst().lockedMs() > startWithinMs) {
@@ -114,14 +133,14 @@ public final class Dispatcher {
         }
     }
 
-    /** Returns all records that have not been sent. */
+    @Override
     public void returnWaiting() {
         while (!waiting.isEmpty()) {
             settle(waiting.removeFirst(), Settlement.RETURN, null);
         }
     }
 
-    /** Returns the records of cancelled requests. No result may be passed afterwards. */
+    @Override
     public void returnInFlight() {
         inFlight.values().forEach(delivery -> settle(delivery, Settlement.RETURN, null));
     }

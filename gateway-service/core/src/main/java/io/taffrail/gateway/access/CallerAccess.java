@@ -8,6 +8,7 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
@@ -199,6 +200,14 @@ public final class CallerAccess {
         return now() instanceof ScopedAccess(Access creator, TokenScope scope)
                 && group.equals(scope.group())
                 && creator.allows(Operation.READ, ResourceKind.GROUP, group);
+    }
+
+    /** Whether a token names the webhook, and its creator may currently read it. */
+    public boolean hasTokenFor(Webhook.Id webhook) {
+        return now() instanceof ScopedAccess(Access creator, TokenScope scope)
+                && webhook.topic().equals(scope.topic())
+                && webhook.name().equals(scope.webhook())
+                && creator.allows(Operation.READ, ResourceKind.GROUP, webhook.group());
     }
 
     /** Repeats the checks with which a request began, once its body has arrived. */

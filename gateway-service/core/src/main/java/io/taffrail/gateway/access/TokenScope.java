@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param isPrefix whether the key is a prefix
  * @param recordsPerS how many records it may write per second; 0 for no limit
  * @param group the consumer group that its streams and WebSockets may join; null for none
+ * @param webhook the webhook of the topic in which it may manage the targets of its keys; null for
+ *     none
  */
 public record TokenScope(
         String id,
@@ -24,7 +26,8 @@ public record TokenScope(
         @Nullable String key,
         boolean isPrefix,
         int recordsPerS,
-        @Nullable String group) {
+        @Nullable String group,
+        @Nullable String webhook) {
 
     public TokenScope {
         operations = Set.copyOf(operations);
@@ -35,7 +38,7 @@ public record TokenScope(
                 && (operation == Operation.DESCRIBE || operations.contains(operation));
     }
 
-    boolean hasKey(byte @Nullable [] recordKey) {
+    public boolean hasKey(byte @Nullable [] recordKey) {
         if (key == null) {
             return true;
         }

@@ -2,7 +2,6 @@ package io.taffrail.gateway.trace;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.taffrail.gateway.filter.FieldSource;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
@@ -36,11 +35,6 @@ public record TraceContext(List<RecordHeader> headers) {
     /** What the specification requires an intermediary to pass on. */
     private static final int STATE_CHARS_MAX = 512;
 
-    private static final FieldSource PARENT_OF_RECORD =
-            FieldSource.parse(PARENT, "/headers/" + PARENT);
-    private static final FieldSource STATE_OF_RECORD =
-            FieldSource.parse(STATE, "/headers/" + STATE);
-
     /**
      * Null unless the parent is valid. An invalid state is dropped, as the specification requires.
      */
@@ -71,19 +65,6 @@ public record TraceContext(List<RecordHeader> headers) {
         return all.length() <= STATE_CHARS_MAX
                 ? all
                 : all.substring(0, Math.max(0, all.lastIndexOf(',', STATE_CHARS_MAX)));
-    }
-
-    /**
-     * @param record a record in the JSON of the HTTP API
-     */
-    public static @Nullable TraceContext ofRecord(byte[] record) {
-        byte[] parent = PARENT_OF_RECORD.read(_ -> null, FieldSource.json(record));
-        if (parent == null) {
-            return null;
-        }
-        byte[] state = STATE_OF_RECORD.read(_ -> null, record);
-        return of(
-                new String(parent, ISO_8859_1), state == null ? "" : new String(state, ISO_8859_1));
     }
 
     /** A record that has a trace of its own is returned unchanged. */

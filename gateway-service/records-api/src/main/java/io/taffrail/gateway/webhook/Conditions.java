@@ -4,6 +4,8 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.CallerPermissions;
 import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.queue.QueueOptions;
 import io.taffrail.gateway.webhook.WebhookStatus.State;
 import io.taffrail.kernel.access.Creator;
 import io.taffrail.kernel.access.Creator.Unauthenticated;
@@ -16,7 +18,6 @@ import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Retries;
-import java.net.URI;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,12 @@ import org.jspecify.annotations.Nullable;
 final class Conditions {
 
     private record Derived(
-            MetadataImage image, Retries retries, boolean isPaused, List<Webhook.Secret> secrets) {}
+            MetadataImage image,
+            Retries retries,
+            boolean isPaused,
+            List<Webhook.Secret> secrets,
+            CallResult<List<String>> filter,
+            double rateLimit) {}
 
     private final Webhook webhook;
     private final Supplier<MetadataImage> images;
@@ -52,7 +58,10 @@ final class Conditions {
         this.creator = permissions.of(identity.runsAs(policy.get()), Credential.LASTING, null);
         this.permission =
                 new ReadPermission(creator, List.of(webhook.id().topic()), webhook.id().group());
-        this.notAllowed = targets.violation(URI.create(webhook.url()));
+        this.notAllowed =
+                webhook.hasTargets()
+                        ? null
+                        : targets.violation(new UrlTemplate(webhook.url()).sample());
         this.derived = derive(images.get());
     }
 
@@ -65,7 +74,9 @@ final class Conditions {
                 Boolean.parseBoolean(ShareConfigs.value(configs, group, ShareConfigs.PAUSED))
                         || MirrorConfigs.awaitsPromotion(image, webhook.id())
                         || PassiveMode.rejection(image, webhook.id().topic()) != null,
-                image.access().webhooks().getOrDefault(webhook.id(), webhook).secrets());
+                image.access().webhooks().getOrDefault(webhook.id(), webhook).secrets(),
+                QueueOptions.conditionsOf(image, group),
+                QueueOptions.rateLimitOf(image, group));
     }
 
     private Derived now() {
@@ -84,6 +95,14 @@ final class Conditions {
 
     Retries retries() {
         return now().retries;
+    }
+
+    CallResult<List<String>> filter() {
+        return now().filter;
+    }
+
+    double rateLimit() {
+        return now().rateLimit;
     }
 
     List<Webhook.Secret> secrets() {
@@ -109,6 +128,9 @@ final class Conditions {
                     State.BLOCKED,
                     "topic %s does not exist: create it, or delete the webhook"
                             .formatted(webhook.id().topic()));
+        }
+        if (now.filter instanceof CallResult.Failure<?>(Rejection why)) {
+            return new WebhookStatus(State.BLOCKED, why.message());
         }
         return now.isPaused ? new WebhookStatus(State.PAUSED, null) : null;
     }

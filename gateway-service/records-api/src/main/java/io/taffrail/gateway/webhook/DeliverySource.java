@@ -1,33 +1,34 @@
 package io.taffrail.gateway.webhook;
 
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
 import io.taffrail.gateway.clusterclient.LargeBatchMemory;
 import io.taffrail.gateway.clusterclient.QueueSession;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.Receipt;
 import io.taffrail.gateway.clusterclient.Received;
 import io.taffrail.gateway.clusterclient.Received.Job;
-import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.DeliveryMemory.Priority;
 import io.taffrail.gateway.delivery.DeliveryMemory.Reservation;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.gateway.delivery.Message;
+import io.taffrail.gateway.delivery.Omission;
 import io.taffrail.gateway.delivery.WebhookDelivery;
 import io.taffrail.gateway.delivery.WebhookRecordId;
-import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.queue.QueueWorker;
-import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
-import io.taffrail.gateway.stream.Framing;
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.WorkerSession;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -42,26 +43,36 @@ final class DeliverySource {
 
     private static final int FETCH_BYTES = 256 * 1024;
     private static final int DELIVERY_OVERHEAD_BYTES = 384;
-    private static final Encoding ENCODING = Encoding.auto(Framing.ELEMENT);
+
+    /** The most records that a fetch adds for those that will not be sent. */
+    private static final int OMITTED_RECORDS_MAX = 500;
 
     private final QueueServices services;
     private final QueueSession session;
-    private final String group;
+    private final Webhook webhook;
+    private final Conditions conditions;
+    private final DeliveryLog log;
+    private final Routing routing;
     private final DeliveryMemory.Account memory;
     private final Settlements settlements;
     private volatile long missingBytes;
+    private int omitted;
+    private boolean isPrepared;
 
     DeliverySource(
-            QueueServices services,
-            WorkQueue queue,
-            String group,
-            DeliveryMemory.Account memory,
-            Settlements settlements) {
-        this.services = services;
-        this.session = queue.open();
-        this.group = group;
+            WebhookWorker worker, Webhook webhook, DeliveryMemory.Account memory, Outlet outlet) {
+        this.services = worker.services;
+        this.session = worker.queue.open();
+        this.webhook = webhook;
+        this.conditions = worker.conditions;
         this.memory = memory;
-        this.settlements = settlements;
+        this.settlements = worker.settlements;
+        this.log = outlet.log;
+        this.routing =
+                new Routing(
+                        webhook.id().topic(),
+                        services.schemas(),
+                        outlet.targets == null ? null : outlet.targets.table);
     }
 
     /** False while there is still no memory for the record that was last returned to the queue. */
@@ -78,6 +89,12 @@ final class DeliverySource {
                     "this gateway has not read topic %s yet: check that its leader is up"
                             .formatted(StateTopics.SCHEMAS));
         }
+        // Records are not locked while the targets are being loaded.
+        if (!isPrepared && prepare() instanceof CallResult.Failure<Done>(Rejection why)) {
+            return CallResult.failure(why);
+        }
+        int wanted = recordsMax + Math.min(OMITTED_RECORDS_MAX, 2 * omitted);
+        omitted = 0;
         try (ReservedMemory heap = services.memory().reading().takeInProgress(FETCH_BYTES);
                 var large = new LargeBatchMemory().releasing(heap::close)) {
             var lockedMs = new AtomicLong();
@@ -86,13 +103,24 @@ final class DeliverySource {
                             large,
                             room -> {
                                 lockedMs.set(services.monotonicMs());
-                                return session.receive(recordsMax, FETCH_BYTES, LOCK_MS, room);
+                                return session.receive(wanted, FETCH_BYTES, LOCK_MS, room);
                             },
                             receipts ->
                                     receipts.forEach(
                                             each -> settlements.add(each, Settlement.RETURN)))
                     .flatMap(received -> encode(received, lockedMs.get(), priority, heap));
         }
+    }
+
+    /** Whether the last receive has finished records without a delivery. */
+    boolean hasOmitted() {
+        return omitted > 0;
+    }
+
+    private CallResult<Done> prepare() {
+        CallResult<Done> result = conditions.filter().flatMap(routing::refresh);
+        isPrepared = result instanceof CallResult.Success<Done>;
+        return result;
     }
 
     /** Returns the unsettled records to the queue. */
@@ -102,6 +130,11 @@ final class DeliverySource {
 
     private CallResult<List<WebhookDelivery>> encode(
             Received received, long lockedMs, Priority priority, ReservedMemory heap) {
+        if (!received.parts().isEmpty()
+                && prepare() instanceof CallResult.Failure<Done>(Rejection why)) {
+            received.jobs().forEach(job -> settlements.add(job.receipt(), Settlement.RETURN));
+            return CallResult.failure(why);
+        }
         var encoder = new Encoder(lockedMs, priority);
         CorruptBatchException failure = null;
         for (Received.Part part : received.parts()) {
@@ -123,7 +156,6 @@ final class DeliverySource {
 
     private final class Encoder {
         final List<WebhookDelivery> deliveries = new ArrayList<>();
-        private final JsonBytes json = new JsonBytes(1024);
         private final long lockedMs;
         private final Priority priority;
 
@@ -138,14 +170,15 @@ final class DeliverySource {
         void add(Received.Part part, ReservedMemory heap) throws CorruptBatchException {
             left = part.jobs();
             Receipt first =
-                    Objects.requireNonNull(Receipt.decode(left.getFirst().receipt(), group));
-            String idPrefix =
-                    "msg_"
-                            + first.topicId().toString().replace("-", "")
-                            + "_"
-                            + first.partition()
-                            + "_";
+                    Objects.requireNonNull(
+                            Receipt.decode(left.getFirst().receipt(), webhook.id().group()));
             Read.Records all = part.batches();
+            var messages =
+                    new Messages(
+                            first.topicId(),
+                            all.partition(),
+                            services.schemas(),
+                            webhook.format().isValueOnly());
             while (!left.isEmpty() && missingBytes == 0) {
                 FetchedChunk chunk =
                         FetchedChunk.of(
@@ -158,7 +191,7 @@ final class DeliverySource {
                 heap.adjust(Math.max(heap.bytes(), chunk.heapBytes()));
                 BitSet records = QueueWorker.recordsOf(left, chunk);
                 var jobs = left.iterator();
-                chunk.encode(ENCODING, records, json, () -> take(jobs.next(), idPrefix));
+                chunk.walk(records, (_, record) -> take(jobs.next(), record, messages));
                 left = left.subList(records.cardinality(), left.size());
             }
             returnRest();
@@ -168,20 +201,29 @@ final class DeliverySource {
             left.forEach(job -> settlements.add(job.receipt(), Settlement.RETURN));
         }
 
-        private void take(Job job, String idPrefix) {
-            long bytes = json.size() + DELIVERY_OVERHEAD_BYTES;
+        private void take(Job job, BatchReader record, Messages messages)
+                throws CorruptBatchException {
+            var id = new WebhookRecordId(job.partition(), job.offset());
+            String key = routing.key(record);
+            if (routing.omission(record, key) instanceof Omission why) {
+                omitted++;
+                log.onFinished(id, why.label());
+                settlements.add(job.receipt(), Settlement.PASS);
+                return;
+            }
+            Message message = messages.of(record, key);
+            long bytes =
+                    (long) message.body().length
+                            + Math.max(0, record.keyLength())
+                            + DELIVERY_OVERHEAD_BYTES;
             Reservation reserved = memory.take(bytes, priority);
             if (reserved == null) {
                 missingBytes = bytes;
                 settlements.add(job.receipt(), Settlement.RETURN);
             } else {
-                var record = new WebhookRecordId(job.partition(), job.offset());
-                // Without the comma that follows an array element.
-                byte[] body = Arrays.copyOf(json.array(), json.size() - 1);
-                var message = new Message(idPrefix + job.offset(), record, body);
-                deliveries.add(new WebhookDelivery(job, record, message, lockedMs, reserved));
+                KeyHash hash = webhook.hasTargets() ? KeyHash.of(record) : null;
+                deliveries.add(new WebhookDelivery(job, id, hash, message, lockedMs, reserved));
             }
-            json.clear();
         }
     }
 }

@@ -20,6 +20,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.WebhookTopics;
 import io.taffrail.kernel.runtime.Retries;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class WebhookDefinitions {
 
     private static final long METADATA_WAIT_MS = 5_000;
+    private static final int WAITING_RECORDS_OF_TARGETS = 50_000;
 
     private final WebhookWorkers workers;
     private final QueueServices services;
@@ -48,9 +50,17 @@ public final class WebhookDefinitions {
     }
 
     /** The requested settings of a new webhook, and defaults for those that its group lacks. */
-    public List<ConfigChange> withDefaults(Webhook.Id id, List<ConfigChange> requested) {
+    public List<ConfigChange> withDefaults(Webhook webhook, List<ConfigChange> requested) {
+        Webhook.Id id = webhook.id();
         MetadataImage image = services.metadata().image();
         Map<String, String> defaults = defaults(image);
+        if (webhook.hasTargets()) {
+            // Earlier records would be finished before their targets exist.
+            defaults.put(ShareConfigs.OFFSET_RESET, "latest");
+            defaults.put(ShareConfigs.KEY_BACKLOGS, "true");
+            defaults.put(
+                    ShareConfigs.MAX_WAITING_RECORDS, Integer.toString(WAITING_RECORDS_OF_TARGETS));
+        }
         defaults.keySet().removeAll(image.configs(ConfigResource.group(id.group())).keySet());
         requested.forEach(each -> defaults.remove(each.name()));
         List<ConfigChange> all = new ArrayList<>(requested);
@@ -95,6 +105,21 @@ public final class WebhookDefinitions {
         return defaults;
     }
 
+    /**
+     * @throws IllegalArgumentException if a change would let one target delay the others
+     */
+    public static void requireSettingsOfTargets(List<ConfigChange> changes) {
+        Map<String, String> required =
+                Map.of(ShareConfigs.ORDERING, "key", ShareConfigs.KEY_BACKLOGS, "true");
+        for (ConfigChange each : changes) {
+            if (required.get(each.name()) instanceof String value && !value.equals(each.value())) {
+                throw new IllegalArgumentException(
+                        "a webhook with targets needs %s=%s: omit the setting"
+                                .formatted(each.name(), value));
+            }
+        }
+    }
+
     /** Checks the settings without applying them. */
     public CallResult<Done> validate(Webhook.Id id, List<ConfigChange> changes, Caller caller) {
         return configure(id, changes, caller, true);
@@ -113,7 +138,19 @@ public final class WebhookDefinitions {
                 .flatMap(_ -> queue(id, caller))
                 .flatMap(queue -> queue.create().join())
                 .flatMap(_ -> unsetStart(id, caller))
+                .flatMap(_ -> before == null ? createTopics(webhook) : CallResult.of(Done.DONE))
                 .flatMap(_ -> store(id, webhook, before, caller));
+    }
+
+    /** An application can read the events of targets before the first one. */
+    private CallResult<Done> createTopics(Webhook webhook) {
+        if (!webhook.hasTargets()) {
+            return CallResult.of(Done.DONE);
+        }
+        return workers.services()
+                .logs()
+                .ensure(WebhookTopics.deliveries(webhook.id().topic()))
+                .flatMap(_ -> new TargetTable(webhook, workers.services()).create());
     }
 
     /**

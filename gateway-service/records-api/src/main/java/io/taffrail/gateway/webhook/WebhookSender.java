@@ -6,9 +6,9 @@ import io.taffrail.certificate.TrustedAuthorities;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.Message;
-import io.taffrail.gateway.trace.TraceContext;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.protocol.security.ConnectionFailures;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +20,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -39,7 +40,6 @@ import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.utils.DateUtils;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ConnectionClosedException;
-import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.EndpointDetails;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpHost;
@@ -70,6 +70,15 @@ final class WebhookSender implements AutoCloseable {
 
     private static final int HEADERS_MAX = 64;
     private static final int HEADER_BYTES_MAX = 8 * 1024;
+
+    /**
+     * @param isOperators whether its failures belong in the gateway's log, unlike a customer's
+     */
+    record Endpoint(
+            URI url,
+            List<Webhook.Secret> secrets,
+            Map<String, String> headers,
+            boolean isOperators) {}
 
     private final ConnectionFailures failures =
             new ConnectionFailures(LoggerFactory.getLogger(WebhookSender.class));
@@ -129,28 +138,26 @@ final class WebhookSender implements AutoCloseable {
      * Blocks a virtual thread, and is cancelled by an interrupt. The caller must have checked the
      * URL.
      */
-    Attempt send(URI url, List<Webhook.Secret> secrets, Message message) {
+    Attempt send(Endpoint endpoint, Message message) {
         long startMs = clock.nowMs();
         long startNs = clock.nanoTime();
         long timestampS = startMs / 1_000;
-        var post = new HttpPost(url);
+        var post = new HttpPost(endpoint.url());
         post.addHeader("User-Agent", "Taffrail");
         post.addHeader("webhook-id", message.id());
         post.addHeader("webhook-timestamp", timestampS);
         post.addHeader(
                 "webhook-signature",
                 WebhookSecrets.sign(
-                        WebhookSecrets.active(secrets, startMs),
+                        WebhookSecrets.active(endpoint.secrets, startMs),
                         message.id(),
                         timestampS,
                         message.body()));
-        if (TraceContext.ofRecord(message.body()) instanceof TraceContext trace) {
-            trace.headers()
-                    .forEach(each ->
-                            post.addHeader(
-                                    each.key(),
-                                    new String(Objects.requireNonNull(each.value()), UTF_8)));
+        for (RecordHeader each : message.headers()) {
+            post.addHeader(each.key(), new String(Objects.requireNonNull(each.value()), UTF_8));
         }
+        post.addHeader("Content-Type", message.contentType());
+        endpoint.headers.forEach(post::setHeader);
         var body = new Body(message.body());
         post.setEntity(body);
         // Closing a TLS socket can block, which must not delay other timeouts.
@@ -164,7 +171,7 @@ final class WebhookSender implements AutoCloseable {
         String text = "";
         long retryAfterMs = 0;
         boolean isInvalid = false;
-        try (ClassicHttpResponse response = execute(post, body)) {
+        try (ClassicHttpResponse response = execute(post, body, endpoint.isOperators)) {
             status = response.getCode();
             Header retryAfter = response.getFirstHeader("Retry-After");
             if (retryAfter != null && (status == 429 || status == 503)) {
@@ -206,12 +213,15 @@ final class WebhookSender implements AutoCloseable {
     /**
      * Retries once if the endpoint has closed a kept-alive connection, which it may do at any time.
      */
-    private ClassicHttpResponse execute(HttpPost post, Body body) throws IOException {
+    private ClassicHttpResponse execute(HttpPost post, Body body, boolean isLogged)
+            throws IOException {
         var host = new HttpHost(post.getScheme(), post.getAuthority());
         var context = HttpClientContext.create();
         Header[] headers = post.getHeaders();
         try {
-            return executeLogged(host, post, context);
+            return isLogged
+                    ? executeLogged(host, post, context)
+                    : client.executeOpen(host, post, context);
         } catch (NoHttpResponseException
                 | ConnectionClosedException
                 | SocketException
@@ -283,13 +293,12 @@ final class WebhookSender implements AutoCloseable {
 
     /** Tracks whether the endpoint may have seen the record. */
     private static final class Body extends HttpEntityWrapper {
-        private static final ContentType JSON = ContentType.create("application/json");
 
         boolean isSent;
         boolean isTruncated;
 
         Body(byte[] bytes) {
-            super(new ByteArrayEntity(bytes, JSON));
+            super(new ByteArrayEntity(bytes, null));
         }
 
         @Override

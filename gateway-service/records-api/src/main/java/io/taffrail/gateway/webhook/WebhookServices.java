@@ -21,4 +21,6 @@ public record WebhookServices(
         AllowList targets,
         AllowList.Resolver resolver,
         DeliveryMemory memory,
+        TargetMemory targetMemory,
+        WebhookLogs logs,
         Consumer<Attempt> onAttempt) {}

@@ -9,8 +9,10 @@ import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.DeliveryMemory.Priority;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
+import io.taffrail.gateway.delivery.Dispatch;
 import io.taffrail.gateway.delivery.Dispatcher;
 import io.taffrail.gateway.delivery.Message;
+import io.taffrail.gateway.delivery.TargetDispatcher;
 import io.taffrail.gateway.delivery.WebhookDelivery;
 import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.queue.QueueServices;
@@ -25,21 +27,23 @@ import io.taffrail.kernel.runtime.Retries;
 import io.taffrail.protocol.wire.GatewayNoticesResponse.Notice;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects one webhook's {@link Dispatcher} to its queue and its endpoint. Its thread owns the
+ * Connects one webhook's {@link Dispatch} to its queue and its endpoints. Its thread owns the
  * state, and other threads post their results to it.
  */
 final class WebhookWorker {
@@ -55,14 +59,14 @@ final class WebhookWorker {
 
     private static final int UNSETTLED_MAX = 1_000;
 
+    final QueueServices services;
+    final Conditions conditions;
+    final WorkQueue queue;
+    final Settlements settlements;
     private final Webhook webhook;
-    private final QueueServices services;
-    private final Conditions conditions;
-    private final Function<Message, Attempt> sender;
-    private final WorkQueue queue;
-    private final Dispatcher dispatcher;
+    private final Outlet outlet;
+    private final Dispatch dispatcher;
     private final DeliveryMemory.Account memory;
-    private final Settlements settlements;
     private final DeliverySource source;
     private final BlockingQueue<Runnable> mailbox = new LinkedBlockingQueue<>();
 
@@ -85,32 +89,40 @@ final class WebhookWorker {
     private volatile @Nullable String queueProblem;
 
     /**
-     * @param sender sends a message to the webhook's URL
+     * @param topicId null while the topic is missing
      */
     WebhookWorker(
             Webhook webhook,
             WebhookServices shared,
-            WorkQueue.Directory queues,
+            WorkQueue queue,
             Conditions conditions,
-            Function<Message, Attempt> sender) {
+            Outlet outlet,
+            @Nullable UUID topicId) {
         this.webhook = webhook;
         this.services = shared.queues();
         this.conditions = conditions;
-        this.sender = sender;
-        String group = webhook.id().group();
-        // Conditions checks the permissions. A record that was sent is settled even without them.
-        this.queue = queues.of(webhook.id().topic(), group, Access.unrestricted(webhook.creator()));
-
+        this.outlet = outlet;
+        this.queue = queue;
         this.memory = shared.memory().open();
-        this.dispatcher =
-                new Dispatcher(
-                        webhook.concurrency(),
-                        START_WITHIN_MS,
-                        WebhookSender.TIMEOUT_MS,
-                        memory,
-                        new Ports());
         this.settlements = new Settlements(queue);
-        this.source = new DeliverySource(services, queue, group, memory, settlements);
+        this.dispatcher =
+                outlet.targets instanceof Targets targets
+                        ? new TargetDispatcher(
+                                webhook.concurrency(),
+                                START_WITHIN_MS,
+                                memory,
+                                new TargetPorts(
+                                        this,
+                                        outlet,
+                                        targets,
+                                        Objects.requireNonNullElse(topicId, new UUID(0, 0))))
+                        : new Dispatcher(
+                                webhook.concurrency(),
+                                START_WITHIN_MS,
+                                WebhookSender.TIMEOUT_MS,
+                                memory,
+                                new Ports());
+        this.source = new DeliverySource(this, webhook, memory, outlet);
     }
 
     void start() {
@@ -138,6 +150,11 @@ final class WebhookWorker {
         if (blocking != null && blocking.state() == State.BLOCKED) {
             return blocking;
         }
+        if (blocking == null
+                && outlet.targets != null
+                && outlet.targets.table.obstacle() instanceof String why) {
+            return new WebhookStatus(State.BLOCKED, why);
+        }
         State state = blocking != null ? State.PAUSED : isSlowed ? State.PROBING : State.ACTIVE;
         String ofQueue = queueProblem;
         return new WebhookStatus(
@@ -148,8 +165,10 @@ final class WebhookWorker {
 
     /** Thread-safe. */
     void onSkipped(WebhookRecordId record) {
-        skipped.add(record);
-        failing.onFinished(record);
+        if (!webhook.hasTargets()) {
+            skipped.add(record);
+            failing.onFinished(record);
+        }
     }
 
     /** Thread-safe. A paused webhook has none, even if it is blocked too. */
@@ -239,10 +258,11 @@ final class WebhookWorker {
         if (!(result
                 instanceof
                 CallResult.Success<List<WebhookDelivery>>(List<WebhookDelivery> deliveries))) {
-            nextReceiveMs = services.monotonicMs() + TICK_MS;
+            boolean isBlocked = outlet.targets != null && outlet.targets.table.obstacle() != null;
+            nextReceiveMs = services.monotonicMs() + (isBlocked ? WATCH_MS : TICK_MS);
         } else if (!deliveries.isEmpty()) {
             dispatcher.add(deliveries);
-        } else if (!isStopped) {
+        } else if (!isStopped && !source.hasOmitted()) {
             records = queue.awaitRecords(WATCH_MS);
             var _ = records.thenRun(() -> mailbox.add(() -> {}));
         }
@@ -302,7 +322,31 @@ final class WebhookWorker {
         dispatcher.returnInFlight();
     }
 
+    /** Runs the task on the worker's thread. Thread-safe. */
+    void post(Runnable task) {
+        mailbox.add(task);
+    }
+
+    /** Runs the request on a new thread, and passes its result on the worker's. */
+    Thread request(Message message, Supplier<Attempt> send, Consumer<Attempt> onResult) {
+        conditions.countSent(message.body().length);
+        Thread request =
+                Thread.startVirtualThread(() -> {
+                    Thread thread = Thread.currentThread();
+                    Attempt attempt = send.get();
+                    post(() -> {
+                        requests.remove(thread);
+                        onResult.accept(attempt);
+                    });
+                });
+        requests.add(request);
+        return request;
+    }
+
     private final class Ports implements Dispatcher.Ports {
+
+        private final UrlTemplate url = new UrlTemplate(webhook.url());
+
         @Override
         public long nowMs() {
             return services.monotonicMs();
@@ -314,23 +358,26 @@ final class WebhookWorker {
         }
 
         @Override
-        public void send(Message message, Consumer<Attempt> onResult) {
-            conditions.countSent(message.body().length);
-            requests.add(Thread.startVirtualThread(() -> request(message, onResult)));
+        public double rateLimit() {
+            return conditions.rateLimit();
         }
 
-        private void request(Message message, Consumer<Attempt> onResult) {
-            Thread thread = Thread.currentThread();
-            Attempt attempt = sender.apply(message);
-            mailbox.add(() -> {
-                requests.remove(thread);
-                onResult.accept(attempt);
-                onFinished(attempt);
-            });
+        @Override
+        public void send(Message message, Consumer<Attempt> onResult) {
+            request(
+                    message,
+                    () ->
+                            outlet.send(
+                                    url, conditions.secrets(), webhook.format().headers(), message),
+                    onResult.andThen(WebhookWorker.this::onFinished));
         }
 
         @Override
         public void onAttempt(WebhookDelivery delivery, Attempt attempt, boolean isLast) {
+            outlet.log.onAttempt(delivery.record(), null, attempt);
+            if (isLast && attempt.outcome() != AttemptOutcome.DELIVERED) {
+                outlet.log.onDeadLettered(delivery.record(), null, attempt.problem());
+            }
             if (isLast || skipped.remove(delivery.record())) {
                 failing.onFinished(delivery.record());
             } else {

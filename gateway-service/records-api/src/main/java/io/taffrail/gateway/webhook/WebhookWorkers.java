@@ -6,6 +6,7 @@ import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.delivery.WebhookRecordId;
+import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -13,10 +14,11 @@ import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.wire.GatewayNoticesResponse.Notice;
-import java.net.URI;
+import io.taffrail.gateway.delivery.Target;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,11 +42,19 @@ public final class WebhookWorkers implements AutoCloseable {
      */
     private record Assignment(String url, long authorizedMs, @Nullable UUID topicId) {}
 
-    private record Running(Assignment assignment, WebhookWorker worker, AttemptLog attempts) {}
+    /**
+     * @param targetSet the secret that its targets are stored with, or null
+     */
+    private record Running(
+            Assignment assignment,
+            Webhook.@Nullable Secret targetSet,
+            WebhookWorker worker,
+            Outlet outlet) {}
 
     private final WebhookServices services;
+    private final TargetAttempts targetAttempts;
     private final Map<Webhook.Id, Running> running = new HashMap<>();
-    private final Map<WebhookWorker, Webhook.Id> stopping = new ConcurrentHashMap<>();
+    private final Map<Running, Webhook.Id> stopping = new ConcurrentHashMap<>();
     private final Semaphore tests = new Semaphore(TESTS_MAX);
     private final Object senderLock = new Object();
     private volatile @Nullable WebhookSender sender;
@@ -53,6 +63,7 @@ public final class WebhookWorkers implements AutoCloseable {
 
     public WebhookWorkers(WebhookServices services) {
         this.services = services;
+        this.targetAttempts = new TargetAttempts(services.targetMemory().bytesMax() / 4);
     }
 
     public WebhookServices services() {
@@ -95,16 +106,36 @@ public final class WebhookWorkers implements AutoCloseable {
                 running.put(webhook.id(), known);
                 before.remove(webhook.id());
             } else {
-                AttemptLog attempts = known == null ? new AttemptLog() : known.attempts;
-                running.put(
-                        webhook.id(),
-                        new Running(assignment, start(webhook, queues, attempts), attempts));
+                running.put(webhook.id(), start(webhook, assignment, queues, known));
             }
         }
         before.forEach(this::retire);
     }
 
-    private WebhookWorker start(Webhook webhook, WorkQueue.Directory queues, AttemptLog attempts) {
+    private Running start(
+            Webhook webhook,
+            Assignment assignment,
+            WorkQueue.Directory queues,
+            @Nullable Running before) {
+        Webhook.Id id = webhook.id();
+        // Conditions checks the permissions. A record that was sent is settled even without them.
+        WorkQueue queue = queues.of(id.topic(), id.group(), Access.unrestricted(webhook.creator()));
+        Webhook.Secret targetSet = webhook.hasTargets() ? webhook.secrets().getFirst() : null;
+        boolean hasSameTopic =
+                before != null && Objects.equals(before.assignment.topicId, assignment.topicId);
+        if (before != null && !hasSameTopic) {
+            before.outlet.log.abandon();
+        }
+        Outlet outlet =
+                before != null && hasSameTopic && Objects.equals(before.targetSet, targetSet)
+                        ? before.outlet
+                        : new Outlet(
+                                webhook,
+                                services,
+                                queue,
+                                this::sender,
+                                targetAttempts,
+                                before == null ? null : before.outlet);
         var conditions =
                 new Conditions(
                         webhook,
@@ -112,32 +143,23 @@ public final class WebhookWorkers implements AutoCloseable {
                         services.permissions(),
                         services.unauthenticated(),
                         services.targets());
-        URI url = URI.create(webhook.url());
         var worker =
-                new WebhookWorker(
-                        webhook,
-                        services,
-                        queues,
-                        conditions,
-                        message -> send(url, conditions.secrets(), message, attempts));
+                new WebhookWorker(webhook, services, queue, conditions, outlet, assignment.topicId);
         worker.start();
-        return worker;
+        return new Running(assignment, targetSet, worker, outlet);
     }
 
     private void retire(Webhook.Id id, Running old) {
-        stopping.put(old.worker, id);
-        var _ = old.worker.retire().thenRun(() -> stopping.remove(old.worker));
-    }
-
-    private Attempt send(
-            URI url, List<Webhook.Secret> secrets, Message message, AttemptLog attempts) {
-        Attempt attempt = sender().send(url, secrets, message);
-        // A cancelled request is not a failure of the endpoint.
-        if (!Thread.currentThread().isInterrupted()) {
-            attempts.add(attempt);
-            services.onAttempt().accept(attempt);
-        }
-        return attempt;
+        boolean isOutletKept =
+                running.get(id) instanceof Running next && next != old && next.outlet == old.outlet;
+        stopping.put(old, id);
+        var _ =
+                old.worker
+                        .retire()
+                        .thenRunAsync(
+                                isOutletKept ? () -> {} : old.outlet::close,
+                                Thread::startVirtualThread)
+                        .whenComplete((_, _) -> stopping.remove(old));
     }
 
     /** Created by the first request, so that a gateway without webhooks does not load it. */
@@ -189,19 +211,34 @@ public final class WebhookWorkers implements AutoCloseable {
         return running.values().stream().flatMap(each -> each.worker.notice().stream()).toList();
     }
 
-    public void onSkipped(Webhook.Id id, WebhookRecordId record) {
-        find(id).accept(found -> found.worker.onSkipped(record), _ -> {});
+    /**
+     * @param key that of the record's target, or null
+     */
+    public void onSkipped(
+            Webhook.Id id, WebhookRecordId record, @Nullable String key, boolean wasUnfinished) {
+        find(id).accept(
+                        found -> {
+                            found.worker.onSkipped(record);
+                            if (wasUnfinished) {
+                                found.outlet.log.onDeadLettered(
+                                        record, key, "the record was skipped");
+                            }
+                        },
+                        _ -> {});
     }
 
-    /** Newest first. */
-    public CallResult<List<Attempt>> attempts(Webhook.Id id) {
-        return find(id).map(found -> found.attempts.newestFirst());
+    public CallResult<Outlet> outlet(Webhook.Id id) {
+        return find(id).map(Running::outlet);
     }
 
-    /** Sends a test request that has no record, and waits for its result. */
-    public CallResult<Attempt> test(Webhook webhook) {
-        URI url = URI.create(webhook.url());
-        String rejection = services.targets().violation(url);
+    /**
+     * Sends a test request that has no record, and waits for its result.
+     *
+     * @param target null for the webhook's own URL
+     */
+    public CallResult<Attempt> test(Webhook webhook, @Nullable Target target) {
+        var url = new UrlTemplate(target == null ? webhook.url() : target.url());
+        String rejection = services.targets().violation(url.sample());
         if (rejection != null) {
             return CallResult.failure(ErrorCode.POLICY_VIOLATION, rejection);
         }
@@ -216,9 +253,17 @@ public final class WebhookWorkers implements AutoCloseable {
                     Message.test(
                             webhook.id().topic(),
                             UUID.randomUUID(),
-                            services.queues().clock().nowMs());
-            return find(webhook.id())
-                    .map(found -> send(url, webhook.secrets(), message, found.attempts));
+                            services.queues().clock().nowMs(),
+                            webhook.format().isValueOnly());
+            return outlet(webhook.id())
+                    .map(outlet ->
+                            target == null
+                                    ? outlet.send(
+                                            url,
+                                            webhook.secrets(),
+                                            webhook.format().headers(),
+                                            message)
+                                    : outlet.send(target, message));
         } finally {
             tests.release();
         }
@@ -234,10 +279,15 @@ public final class WebhookWorkers implements AutoCloseable {
                         .toList());
     }
 
-    private static void await(List<WebhookWorker> workers) {
+    private static void await(List<Running> workers) {
         CompletableFuture.allOf(
                         workers.stream()
-                                .map(WebhookWorker::stop)
+                                .map(each ->
+                                        each.worker
+                                                .stop()
+                                                .thenRunAsync(
+                                                        each.outlet.log::flush,
+                                                        Thread::startVirtualThread))
                                 .toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, STOP_WAIT_MS, TimeUnit.MILLISECONDS)
                 .join();

@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,8 +45,11 @@ class WebhookSenderTest {
                             1,
                             Clock.system())) {
                 return sender.send(
-                        URI.create(origin),
-                        List.of(WebhookSecrets.generate()),
+                        new WebhookSender.Endpoint(
+                                URI.create(origin),
+                                List.of(WebhookSecrets.generate()),
+                                Map.of(),
+                                true),
                         new Message("id", null, new byte[bodyBytes]));
             }
         }
@@ -93,8 +97,11 @@ class WebhookSenderTest {
                             "{'value':{'headers':{'traceparent':'%s'}},'headers':{'traceparent':'own'}}")) {
                 byte[] body = record.formatted(parent).replace('\'', '"').getBytes(US_ASCII);
                 sender.send(
-                        URI.create(origin),
-                        List.of(WebhookSecrets.generate()),
+                        new WebhookSender.Endpoint(
+                                URI.create(origin),
+                                List.of(WebhookSecrets.generate()),
+                                Map.of(),
+                                true),
                         new Message("id", null, body));
             }
         } finally {
@@ -140,8 +147,11 @@ class WebhookSenderTest {
             for (int i = 0; i < 6; i++) {
                 Attempt attempt =
                         sender.send(
-                                AllowList.parse(origin),
-                                List.of(WebhookSecrets.generate()),
+                                new WebhookSender.Endpoint(
+                                        AllowList.parse(origin),
+                                        List.of(WebhookSecrets.generate()),
+                                        Map.of(),
+                                        true),
                                 new Message("id", null, new byte[1]));
                 assertThat(attempt.status()).as("%s", attempt).isEqualTo(204);
             }
@@ -170,10 +180,21 @@ class WebhookSenderTest {
                         _ -> List.of(LOOPBACK),
                         1,
                         Clock.system())) {
-            assertThat(sender.send(URI.create(origin), secrets, message).status()).isEqualTo(204);
+            assertThat(
+                            sender.send(
+                                            new WebhookSender.Endpoint(
+                                                    URI.create(origin), secrets, Map.of(), true),
+                                            message)
+                                    .status())
+                    .isEqualTo(204);
             server.stop(0);
 
-            assertThat(sender.send(URI.create(origin), secrets, message).outcome())
+            assertThat(
+                            sender.send(
+                                            new WebhookSender.Endpoint(
+                                                    URI.create(origin), secrets, Map.of(), true),
+                                            message)
+                                    .outcome())
                     .isEqualTo(AttemptOutcome.UNREACHABLE);
         }
     }

@@ -24,6 +24,7 @@ final class BrowserTokenProvider implements AuthenticationProvider {
     private static final String KEY = "key";
     private static final String KEY_PREFIX = "key_prefix";
     private static final String GROUP = "consumer_group";
+    private static final String WEBHOOK = "webhook";
     private static final String RATE = "records_per_s";
 
     private final GatewayTokenSigner tokens;
@@ -52,6 +53,9 @@ final class BrowserTokenProvider implements AuthenticationProvider {
                             .claim(RATE, Integer.toString(scope.recordsPerS()));
                     if (scope.group() != null) {
                         claims.claim(GROUP, scope.group());
+                    }
+                    if (scope.webhook() != null) {
+                        claims.claim(WEBHOOK, scope.webhook());
                     }
                     if (scope.key() != null) {
                         claims.claim(scope.isPrefix() ? KEY_PREFIX : KEY, scope.key());
@@ -82,7 +86,8 @@ final class BrowserTokenProvider implements AuthenticationProvider {
                 prefix == null ? verified.textOrNull(KEY) : prefix,
                 prefix != null,
                 Integer.parseInt(verified.text(RATE)),
-                verified.textOrNull(GROUP));
+                verified.textOrNull(GROUP),
+                verified.textOrNull(WEBHOOK));
     }
 
     @Override

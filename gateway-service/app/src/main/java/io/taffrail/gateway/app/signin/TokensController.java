@@ -13,6 +13,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import java.time.Duration;
@@ -53,6 +54,7 @@ public final class TokensController {
      * @param recordsPerS how many records may be written per second
      * @param expiresIn the lifetime in seconds, up to a day; 900 by default
      * @param group the consumer group that the token may join
+     * @param webhook the webhook in which the token may manage the target of its key
      */
     public record TokenRequest(
             @Nullable String topic,
@@ -61,7 +63,8 @@ public final class TokensController {
             @JsonProperty("key_prefix") @Nullable String keyPrefix,
             @JsonProperty("records_per_s") @Nullable Integer recordsPerS,
             @JsonProperty("expires_in") @Nullable Long expiresIn,
-            @Nullable String group)
+            @Nullable String group,
+            @Nullable String webhook)
             implements StrictRequest {}
 
     /** The token and its expiry time. */
@@ -85,6 +88,10 @@ public final class TokensController {
             }
         }
         if (scope.group() instanceof String group) {
+            orProblem(creator.rejection(Operation.READ, ResourceKind.GROUP, group));
+        }
+        if (scope.webhook() instanceof String webhook) {
+            String group = new Webhook.Id(scope.topic(), webhook).group();
             orProblem(creator.rejection(Operation.READ, ResourceKind.GROUP, group));
         }
         long seconds = request.expiresIn() == null ? SECONDS_DEFAULT : request.expiresIn();
@@ -135,6 +142,13 @@ public final class TokensController {
                 && (group.isEmpty() || !operations.contains(Operation.READ))) {
             throw invalid("group needs a name and the operation READ: add them, or omit it");
         }
+        if (request.webhook() instanceof String webhook
+                && (webhook.isEmpty()
+                        || !operations.contains(Operation.READ)
+                        || (request.key() == null && request.keyPrefix() == null))) {
+            throw invalid(
+                    "webhook needs a name, a key and the operation READ: add them, or omit it");
+        }
         int rate = request.recordsPerS() == null ? 0 : request.recordsPerS();
         if (rate < 0) {
             throw invalid("records_per_s " + rate + " is negative");
@@ -146,7 +160,8 @@ public final class TokensController {
                 request.key() == null ? request.keyPrefix() : request.key(),
                 request.keyPrefix() != null,
                 rate,
-                request.group());
+                request.group(),
+                request.webhook());
     }
 
     private static ProblemException invalid(String detail) {

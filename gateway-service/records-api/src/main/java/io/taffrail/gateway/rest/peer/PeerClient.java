@@ -198,6 +198,17 @@ public final class PeerClient implements AutoCloseable {
                 call, BodyPublishers.noBody(), call.method().equals("GET"), owner, timeout, role);
     }
 
+    /** The same for a request whose body has been read. */
+    public boolean relay(
+            HttpCall call,
+            byte[] body,
+            ToIntFunction<MetadataImage> owner,
+            Duration timeout,
+            String role)
+            throws IOException, InterruptedException {
+        return relay(call, BodyPublishers.ofByteArray(body), false, owner, timeout, role);
+    }
+
     /** The same for a request to a particular gateway, which is safe to repeat. */
     public boolean relayIdempotent(
             HttpCall call, byte[] body, int gateway, Duration timeout, String role)

@@ -28,6 +28,14 @@ public record SecretRotation(
         return WebhookSecrets.rotate(before, next, chosenMs, nowMs);
     }
 
+    /** As above, with a secret for Standard Webhooks. */
+    List<Secret> apply(List<Secret> before, long nowMs) {
+        return apply(
+                before,
+                secret == null ? WebhookSecrets.generate() : WebhookSecrets.parse(secret),
+                nowMs);
+    }
+
     @Override
     public String toString() {
         return "SecretRotation";

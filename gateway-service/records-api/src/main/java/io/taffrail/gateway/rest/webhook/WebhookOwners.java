@@ -1,9 +1,13 @@
 package io.taffrail.gateway.rest.webhook;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.delivery.TargetHealth;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.rest.peer.PathSegment;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.webhook.FailingRecords;
+import io.taffrail.gateway.webhook.Outlet;
+import io.taffrail.gateway.webhook.Targets;
 import io.taffrail.gateway.webhook.WebhookStatus;
 import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.kernel.access.Webhook;
@@ -12,8 +16,6 @@ import io.taffrail.kernel.metadata.NodeImage;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,31 +29,16 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class WebhookOwners {
 
-    /** Longer than the timeout of a test request. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(25);
-
     private static final String UNKNOWN = "unknown";
 
-    record Status(String state, @Nullable String problem, @Nullable JsonNode failingRecord) {
+    record Status(
+            String state,
+            @Nullable String problem,
+            @Nullable JsonNode failingRecord,
+            @Nullable JsonNode targetCounts) {
 
         Status(String state, @Nullable String problem) {
-            this(state, problem, null);
-        }
-
-        static Status of(WebhookStatus own) {
-            FailingRecords.Failing failing = own.failing();
-            return new Status(
-                    own.state().label(),
-                    own.problem(),
-                    failing == null
-                            ? null
-                            : JsonMapper.shared()
-                                    .createObjectNode()
-                                    .put("partition", failing.record().partition())
-                                    .put("offset", failing.record().offset())
-                                    .put(
-                                            "since",
-                                            Instant.ofEpochMilli(failing.sinceMs()).toString()));
+            this(state, problem, null, null);
         }
     }
 
@@ -70,12 +57,6 @@ final class WebhookOwners {
         return owner != null && peers.isPeer(owner) && !PeerClient.isForwarded(call) ? owner : null;
     }
 
-    /** Forwards a request without a body to the webhook's gateway, unless that is this gateway. */
-    boolean forward(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
-        return peers.relay(
-                call, image -> WebhookWorkers.owner(id, image), TIMEOUT, "it delivers " + id);
-    }
-
     /**
      * Sends one request to each other gateway that delivers some of the webhooks.
      *
@@ -91,7 +72,9 @@ final class WebhookOwners {
                 all.put(
                         id,
                         workers.status(id)
-                                .fold(Status::of, why -> new Status(UNKNOWN, why.message())));
+                                .fold(
+                                        own -> status(id, own),
+                                        why -> new Status(UNKNOWN, why.message())));
                 continue;
             }
             if (!byPeer.containsKey(owner.id())) {
@@ -102,6 +85,31 @@ final class WebhookOwners {
             all.put(id, byPeer.getOrDefault(owner.id(), Map.of()).getOrDefault(id, unknown));
         }
         return all;
+    }
+
+    private Status status(Webhook.Id id, WebhookStatus own) {
+        FailingRecords.Failing failing = own.failing();
+        return new Status(
+                own.state().label(),
+                own.problem(),
+                failing == null
+                        ? null
+                        : WebhookViews.failingRecord(failing.record(), failing.sinceMs()),
+                targetCounts(id));
+    }
+
+    private @Nullable JsonNode targetCounts(Webhook.Id id) {
+        if (!(workers.outlet(id) instanceof CallResult.Success<Outlet>(Outlet outlet))
+                || !(outlet.targets() instanceof Targets targets)
+                || !(targets.counts()
+                        instanceof CallResult.Success<Map<TargetHealth.State, Long>>(var counts))) {
+            return null;
+        }
+        return JsonMapper.shared()
+                .createObjectNode()
+                .put("total", counts.values().stream().mapToLong(Long::longValue).sum())
+                .put("failing", counts.getOrDefault(TargetHealth.State.FAILING, 0L))
+                .put("disabled", counts.getOrDefault(TargetHealth.State.DISABLED, 0L));
     }
 
     private Map<Webhook.Id, Status> statusesAt(HttpCall call, String topic, NodeImage peer)
@@ -125,7 +133,8 @@ final class WebhookOwners {
                         new Status(
                                 each.path("state").asString(),
                                 each.hasNonNull("problem") ? each.get("problem").asString() : null,
-                                each.get("failing_record")));
+                                each.get("failing_record"),
+                                each.get("target_counts")));
             }
         }
         return found;

@@ -6,10 +6,12 @@ import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.queue.QueueOptions;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.queue.QueueAdministration;
 import io.taffrail.gateway.rest.webhook.WebhookOwners.Status;
+import io.taffrail.gateway.webhook.OwnHeaders;
 import io.taffrail.gateway.webhook.WebhookSecrets;
 import io.taffrail.gateway.webhook.WebhookStatus.State;
 import io.taffrail.gateway.webhook.WebhookWorkers;
@@ -29,6 +31,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Webhooks and attempts as JSON. Nothing here contains a secret. */
 final class WebhookViews {
@@ -140,13 +144,20 @@ final class WebhookViews {
         var json = new LinkedHashMap<String, @Nullable Object>();
         json.put("topic", id.topic());
         json.put("name", id.name());
-        json.put("url", mayRead ? webhook.url() : webhook.origin());
+        json.put("url", webhook.hasTargets() ? null : mayRead ? webhook.url() : webhook.origin());
+        json.put("targets", webhook.hasTargets());
+        QueueOptions.addTo(json, services.metadata().image(), id.group());
+        json.put("header_names", OwnHeaders.names(webhook.format().headers()));
+        json.put("body", body(webhook));
         json.put("group", id.group());
         json.put("creator", webhook.creator().principal().toString());
         json.put("concurrency", webhook.concurrency());
         json.put(
                 "secret_count",
-                WebhookSecrets.active(webhook.secrets(), services.clock().nowMs()).size());
+                webhook.hasTargets()
+                        ? 0
+                        : WebhookSecrets.active(webhook.secrets(), services.clock().nowMs())
+                                .size());
         json.put("gateway", gateway == PartitionImage.NO_COORDINATOR ? null : gateway);
         json.put("state", status.state());
         json.put("problem", status.problem());
@@ -157,8 +168,21 @@ final class WebhookViews {
                         services.metadata().image().access(),
                         "send PUT again, with the same URL"));
         json.put("failing_record", status.failingRecord());
+        json.put("target_counts", status.targetCounts());
         json.put("queue", null);
         return json;
+    }
+
+    static String body(Webhook webhook) {
+        return webhook.format().isValueOnly() ? "value" : "record";
+    }
+
+    static JsonNode failingRecord(WebhookRecordId record, long sinceMs) {
+        return JsonMapper.shared()
+                .createObjectNode()
+                .put("partition", record.partition())
+                .put("offset", record.offset())
+                .put("since", Instant.ofEpochMilli(sinceMs).toString());
     }
 
     static Map<String, @Nullable Object> attempt(Attempt attempt) {
