@@ -397,8 +397,11 @@ final class Queue {
             return false;
         }
         QueueRate rate = queues.rate(key);
-        if (rate != null && rate.available(ports.stopwatchMs()) == 0) {
-            timer.at(rate.nextMs(), ports.stopwatchMs());
+        long nowMs = ports.stopwatchMs();
+        // If another partition spends the same allowance meanwhile, the next delivery waits longer.
+        int allowance = rate == null ? Integer.MAX_VALUE : rate.available(nowMs);
+        if (rate != null && allowance == 0) {
+            timer.at(Math.min(rate.nextMs(), nowMs + TIMER_MS_MAX), nowMs);
             endTurn();
             return false;
         }
@@ -420,10 +423,7 @@ final class Queue {
                     fetch.expire();
                     return true;
                 }
-                AcquireOptions allowed =
-                        rate == null
-                                ? options
-                                : options.limitedTo(rate.available(ports.stopwatchMs()));
+                AcquireOptions allowed = rate == null ? options : options.limitedTo(allowance);
                 delivery = new QueueDelivery(state.begin(allowed, members), new ArrayList<>());
                 scan.collect(
                         delivery,

@@ -42,7 +42,11 @@ final class QueueMemory {
     }
 
     void charge(SharePartition state) {
-        charge(QUEUE_BYTES + key.group().length() + (long) RECORD_BYTES * state.tracked());
+        charge(
+                QUEUE_BYTES
+                        + key.group().length()
+                        + (long) RECORD_BYTES * state.tracked()
+                        + Character.BYTES * state.reasonChars());
     }
 
     void release() {

@@ -79,7 +79,12 @@ final class QueueScan {
 
     /** Reads ahead until that many records are ready, and returns whether any can be acquired. */
     boolean prepare(long wanted) throws IOException {
-        while (!isInterrupted()) {
+        boolean hasAdmitted = false;
+        // With backlogs, a pass rarely fills the queue. If it ended before the keys of its last
+        // batch, nothing would be delivered until the end of the log.
+        while (!isInterrupted()
+                || (hasAdmitted && state.firstUnknownKey() != SharePartition.NONE)) {
+            hasAdmitted = false;
             long unknown = state.firstUnknownKey();
             if (unknown != SharePartition.NONE) {
                 if (!cursor.moveTo(unknown)) {
@@ -88,6 +93,8 @@ final class QueueScan {
                 examine();
             } else if (state.ready() - state.lateReady() >= wanted || !admitAhead()) {
                 break;
+            } else {
+                hasAdmitted = true;
             }
         }
         return state.ready() > 0 && state.firstUnknownKey() == SharePartition.NONE;
@@ -152,7 +159,7 @@ final class QueueScan {
     /** Fills the delivery. Even after an exception, it lists all records that were locked. */
     void collect(QueueDelivery delivery, int bytesMax, boolean needsOneBatch, BatchLimit limit)
             throws IOException {
-        long next = state.deliveryStart(delivery.acquired().wanted());
+        long next = state.deliveryStart();
         long bytes = 0;
         while (delivery.acquired().wantsMore() && (bytes == 0 || !isInterrupted())) {
             long offset = state.firstReady(delivery.acquired(), next);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.simulation.backup.BackupSimulation;
 import io.taffrail.simulation.cluster.QueueSimulation;
 import io.taffrail.simulation.cluster.WebhookSimulation;
+import io.taffrail.simulation.gateway.BacklogSimulation;
 import io.taffrail.simulation.gateway.GatewaySimulation;
 import io.taffrail.simulation.gateway.HoldSimulation;
 import io.taffrail.simulation.gateway.MemberSimulation;
@@ -73,6 +74,7 @@ class RepeatableSeedsTest {
             lines.add("operator %d: %s".formatted(seed, new OperatorSimulation(seed).run()));
             lines.add("transaction %d: %s".formatted(seed, new TransactionSimulation(seed).run()));
             lines.add("queue %d: %s".formatted(seed, new QueueSimulation(seed).run()));
+            lines.add("backlog %d: %s".formatted(seed, new BacklogSimulation(seed).run()));
             lines.add("webhook %d: %s".formatted(seed, new WebhookSimulation(seed).run()));
             lines.add("gateway %d: %s".formatted(seed, new GatewaySimulation(seed).run()));
             lines.add("member %d: %s".formatted(seed, new MemberSimulation(seed).run()));

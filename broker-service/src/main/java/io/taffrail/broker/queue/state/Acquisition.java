@@ -31,10 +31,6 @@ public final class Acquisition {
         this.limit = limit;
     }
 
-    public int wanted() {
-        return wanted;
-    }
-
     public boolean wantsMore() {
         return records < Math.min(wanted, limit);
     }

@@ -41,7 +41,11 @@ public final class BacklogPass {
     }
 
     public boolean wantsMore() {
-        return position < frontier && !stopped.contains(first);
+        return position < frontier && !isStopped(first);
+    }
+
+    private boolean isStopped(Backlog backlog) {
+        return stopped.contains(backlog);
     }
 
     /** Call in offset order, for each record that the queue would deliver. */
@@ -54,7 +58,7 @@ public final class BacklogPass {
         if (backlog == null
                 || backlog.startOffset < startOffset
                 || backlog.startOffset > offset
-                || stopped.contains(backlog)
+                || isStopped(backlog)
                 || runs.at(offset) != null) {
             return;
         }
@@ -74,7 +78,7 @@ public final class BacklogPass {
 
     public void end() {
         for (Backlog backlog : runs.backlogs.startingIn(startOffset, position)) {
-            if (!stopped.contains(backlog)) {
+            if (!isStopped(backlog)) {
                 runs.backlogs.advance(backlog, position, frontier);
             }
         }

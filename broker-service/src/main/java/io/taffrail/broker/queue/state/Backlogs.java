@@ -29,6 +29,14 @@ final class Backlogs {
             this.key = key;
             this.startOffset = startOffset;
         }
+
+        /** An estimate, and at least 1, which assumes that the records are evenly spaced. */
+        long recordsBefore(long offset, long frontier) {
+            double share =
+                    Math.min(
+                            1, (double) (offset - startOffset) / (double) (frontier - startOffset));
+            return (long) Math.ceil(share * (double) records);
+        }
     }
 
     private final Map<Long, Backlog> byKey = new HashMap<>();

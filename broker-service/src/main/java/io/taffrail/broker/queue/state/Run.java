@@ -93,11 +93,6 @@ final class Run {
         holder = null;
     }
 
-    void reject(String why) {
-        holder = null;
-        reason = why;
-    }
-
     void restore(int storedDeliveries, long storedWakeMs, @Nullable String storedReason) {
         deliveries = storedDeliveries;
         wakeMs = storedWakeMs;

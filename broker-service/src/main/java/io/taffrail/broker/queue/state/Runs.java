@@ -42,6 +42,8 @@ final class Runs {
     int acquiredRecords;
     int delayedRecords;
     int archivingRecords;
+    int unknownKeyRecords;
+    long reasonChars;
 
     void add(Run run) {
         all.put(run.first, run);
@@ -72,6 +74,12 @@ final class Runs {
         }
         index(run, -1);
         run.setState(state, wakeMs);
+        index(run, 1);
+    }
+
+    void setReason(Run run, String reason) {
+        index(run, -1);
+        run.reason = reason;
         index(run, 1);
     }
 
@@ -156,7 +164,9 @@ final class Runs {
     private void index(Run run, int sign) {
         int size = sign * run.size();
         records += size;
+        reasonChars += run.reason == null ? 0 : sign * run.reason.length();
         if (run.isKeyUnknown) {
+            unknownKeyRecords += size;
             index(withUnknownKey, run, sign);
         }
         switch (run.state) {
@@ -192,13 +202,14 @@ final class Runs {
     }
 
     /** A delivery in flight is not counted, so a leader change never exhausts a record. */
-    List<Unfinished> unfinished(long nowMs) {
+    List<Unfinished> unfinished(long nowMs, boolean hasBacklogs) {
         List<Unfinished> all = new ArrayList<>();
         long shortestMs = 0;
         for (Run run : this.all.values()) {
             int deliveries = run.state == State.ACQUIRED ? run.deliveries - 1 : run.deliveries;
             long delayMs = run.state == State.DELAYED ? Math.max(0, run.wakeMs - nowMs) : 0;
             boolean isArchiving = run.state == State.ARCHIVING;
+            boolean isInOrder = hasBacklogs && run.isInOrder;
             Unfinished before = all.isEmpty() ? null : all.getLast();
             long longestMs = before == null ? delayMs : Math.max(before.delayMs(), delayMs);
             shortestMs = Math.min(shortestMs, delayMs);
@@ -206,6 +217,7 @@ final class Runs {
                     before != null
                             && before.last() + 1 == run.first
                             && before.deliveries() == deliveries
+                            && before.isInOrder() == isInOrder
                             && Objects.equals(before.reason(), run.reason)
                             && longestMs - shortestMs <= (shortestMs == 0 ? 0 : DELAY_TOLERANCE_MS)
                             && !before.isArchiving()
@@ -219,6 +231,7 @@ final class Runs {
                             deliveries,
                             continues ? longestMs : delayMs,
                             isArchiving,
+                            isInOrder,
                             run.reason));
         }
         return all;

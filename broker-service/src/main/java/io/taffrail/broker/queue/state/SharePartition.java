@@ -97,6 +97,7 @@ public final class SharePartition {
                         : leftMs > 0 ? State.DELAYED : State.AVAILABLE;
         Run run = newRun(stored.first(), Math.min(stored.last(), frontier - 1), state);
         run.restore(stored.deliveries(), nowMs + leftMs, stored.reason());
+        run.isInOrder = stored.isInOrder() && settings.isOrdered();
         runs.add(run);
     }
 
@@ -141,12 +142,21 @@ public final class SharePartition {
         return runs.records + BACKLOG_WEIGHT * runs.backlogs.size();
     }
 
+    /** The length of the reasons that it keeps for dead letters. */
+    public long reasonChars() {
+        return runs.reasonChars;
+    }
+
     public int ready() {
         return runs.readyRecords;
     }
 
+    private int capacity() {
+        return settings.locksMax() + settings.waitingMax();
+    }
+
     public int room() {
-        return Math.max(0, settings.locksMax() + settings.waitingMax() - tracked());
+        return Math.max(0, capacity() - tracked());
     }
 
     public boolean canAcquire() {
@@ -156,7 +166,7 @@ public final class SharePartition {
     /** Advances the frontier over records, which become available. */
     public void admit(long endOffset) {
         Run run = newRun(frontier, endOffset - 1, State.AVAILABLE);
-        run.isInOrder = true;
+        run.isInOrder = settings.isOrdered();
         runs.add(run);
         frontier = endOffset;
     }
@@ -194,11 +204,12 @@ public final class SharePartition {
     /** Records that a member holds can still be acknowledged after retention has removed them. */
     public void onLogStart(long logStartOffset) {
         if (startOffset() < logStartOffset) {
+            long formerFrontier = frontier;
             long before = runs.records - frontier;
             skip(0, logStartOffset - 1);
             long lost = before - (runs.records - frontier);
             for (Backlogs.Backlog each : runs.backlogs.startingIn(0, logStartOffset)) {
-                long ofKey = Math.min(each.records, logStartOffset - each.startOffset);
+                long ofKey = each.recordsBefore(logStartOffset, formerFrontier);
                 lost += ofKey;
                 runs.backlogs.count(each, -ofKey);
                 runs.backlogs.advance(each, logStartOffset, frontier);
@@ -231,7 +242,14 @@ public final class SharePartition {
     private boolean belongsInBacklog(Run run, long key) {
         return run.state != State.ARCHIVING
                 && (runs.backlogs.contains(key, run.first)
-                        || (settings.hasKeyBacklogs() && run.isInOrder && !runs.hasRoomFor(key)));
+                        || (settings.hasKeyBacklogs() && run.isInOrder && !hasRoomFor(key)));
+    }
+
+    /** Many slow keys must not fill the queue either, so their records wait in half of it. */
+    private boolean hasRoomFor(long key) {
+        return runs.blockedRecords() - runs.unknownKeyRecords < capacity() / 2
+                ? runs.hasRoomFor(key)
+                : !runs.hasKey(key);
     }
 
     /** Whether a key has nothing to deliver until its backlog is read. */
@@ -250,7 +268,7 @@ public final class SharePartition {
         // As for other skipped offsets, the next leader may not have compacted them.
         hasSkipped = true;
         // Half of the room stays free for the keys without a backlog.
-        int spare = room() - (settings.locksMax() + settings.waitingMax()) / 2;
+        int spare = room() - capacity() / 2;
         return new BacklogPass(
                 runs,
                 isTurnOfNewestBacklog ? runs.backlogs.due.last() : runs.backlogs.due.first(),
@@ -264,18 +282,17 @@ public final class SharePartition {
     }
 
     /**
-     * Where a delivery of that many records begins. Late records are the oldest, so every second
-     * delivery omits them, or the keys that recover would hold up all others.
+     * Where a delivery begins. Late records are the oldest, so every second delivery begins after
+     * them, or the keys that recover would hold up all others.
      */
-    public long deliveryStart(int records) {
+    public long deliveryStart() {
         isTurnOfNewestRecords = !isTurnOfNewestRecords && lateReady() > 0;
         long start = 0;
-        int left = isTurnOfNewestRecords ? records : 0;
-        for (var each = runs.ready.descendingMap().values().iterator();
-                left > 0 && each.hasNext();
-                left--) {
+        int left = isTurnOfNewestRecords ? ready() - lateReady() : 0;
+        for (var each = runs.ready.descendingMap().values().iterator(); left > 0; ) {
             Run run = each.next();
-            start = run.isLate ? start : run.first;
+            start = run.first;
+            left -= run.isLate ? 0 : run.size();
         }
         return start;
     }
@@ -447,8 +464,9 @@ public final class SharePartition {
             case GAP -> runs.remove(run);
             case ACCEPT -> finish(run, new Totals(run.size(), 0, 0, 0));
             case RELEASE -> {
-                run.reason =
-                        acknowledgement.reason() == null ? run.reason : acknowledgement.reason();
+                if (acknowledgement.reason() instanceof String reason) {
+                    runs.setReason(run, reason);
+                }
                 release(run, acknowledgement.millis(), nowMs);
             }
             case REJECT ->
@@ -499,7 +517,8 @@ public final class SharePartition {
         if (settings.deadLetterTopic().isEmpty()) {
             finish(run, new Totals(0, 0, run.size(), 0));
         } else {
-            run.reject(reason);
+            run.release();
+            runs.setReason(run, reason);
             runs.set(run, State.ARCHIVING, 0);
         }
     }
@@ -592,7 +611,15 @@ public final class SharePartition {
         if (!(runs.at(offset) instanceof Run run) || run.state == State.ARCHIVING) {
             return QueueResult.UNCHANGED;
         }
-        archive(runs.within(offset, offset).getFirst(), "the record was skipped by an operator");
+        Run skipped = runs.within(offset, offset).getFirst();
+        // A backlog that began at an earlier record of its key would deliver it again.
+        runs.all.headMap(offset).values().stream()
+                .filter(each ->
+                        each.isKeyUnknown
+                                || skipped.isKeyUnknown
+                                || Objects.equals(each.key, skipped.key))
+                .forEach(each -> each.isInOrder = false);
+        archive(skipped, "the record was skipped by an operator");
         deliveredEnd = Math.max(deliveredEnd, offset + 1);
         hasChanged = true;
         return QueueResult.DONE;
@@ -626,7 +653,12 @@ public final class SharePartition {
     public Snapshot snapshot(LeaderEpochs log, long nowMs, long wallMs) {
         var epochs = Snapshot.epochsBefore(frontier, log);
         return new Snapshot(
-                wallMs, frontier, epochs, totals, runs.unfinished(nowMs), runs.backlogs.stored());
+                wallMs,
+                frontier,
+                epochs,
+                totals,
+                runs.unfinished(nowMs, settings.hasKeyBacklogs()),
+                runs.backlogs.stored());
     }
 
     public Acquisition begin(AcquireOptions options, int members) {

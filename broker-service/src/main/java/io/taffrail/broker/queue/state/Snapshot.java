@@ -38,6 +38,7 @@ public record Snapshot(
     private static final int IS_DELAYED = 1;
     private static final int IS_ARCHIVING = 2;
     private static final int HAS_REASON = 4;
+    private static final int IS_IN_ORDER = 8;
 
     public record EpochStart(int epoch, long startOffset) {}
 
@@ -50,6 +51,7 @@ public record Snapshot(
 
     /**
      * @param delayMs from {@link Snapshot#writtenMs} until the records are due
+     * @param isInOrder whether they can join the backlogs of their keys
      */
     public record Unfinished(
             long first,
@@ -57,6 +59,7 @@ public record Snapshot(
             int deliveries,
             long delayMs,
             boolean isArchiving,
+            boolean isInOrder,
             @Nullable String reason) {}
 
     public static Snapshot startingAt(long offset, LeaderEpochs log, long nowMs) {
@@ -128,7 +131,8 @@ public record Snapshot(
             out.u8(
                     (each.delayMs > 0 ? IS_DELAYED : 0)
                             | (each.isArchiving ? IS_ARCHIVING : 0)
-                            | (reason != null ? HAS_REASON : 0));
+                            | (reason != null ? HAS_REASON : 0)
+                            | (each.isInOrder ? IS_IN_ORDER : 0));
             if (each.delayMs > 0) {
                 out.number(each.delayMs);
             }
@@ -204,6 +208,7 @@ public record Snapshot(
                             deliveries,
                             (flags & IS_DELAYED) != 0 ? in.number() : 0,
                             (flags & IS_ARCHIVING) != 0,
+                            (flags & IS_IN_ORDER) != 0,
                             (flags & HAS_REASON) != 0 ? in.text() : null));
         }
         return all;

@@ -39,6 +39,7 @@ public final class QueueSimulation {
     private final SimFaults faults;
     private final int partitions;
     private final boolean isOrdered;
+    private final boolean hasBacklogs;
     private final int deliveryLimit;
     private final List<QueueLedger> ledgers = new ArrayList<>();
     private final List<SimProducer> producers = new ArrayList<>();
@@ -75,6 +76,7 @@ public final class QueueSimulation {
         this.factory = factory;
         random = new Random(seed);
         isOrdered = seed % 2 == 0;
+        hasBacklogs = seed % 8 >= 2 && seed % 8 <= 4;
         partitions = 1 + random.nextInt(2);
         deliveryLimit = 2 + random.nextInt(4);
         world =
@@ -155,6 +157,7 @@ public final class QueueSimulation {
                                 DEAD_LETTERS,
                                 ShareConfigs.DEAD_LETTER_COPY,
                                 "" + random.nextBoolean()));
+        settings.put(ShareConfigs.KEY_BACKLOGS, Boolean.toString(hasBacklogs));
         var group = ConfigResource.group(SimWorker.GROUP);
         world.controllers()
                 .propose(

@@ -7,7 +7,6 @@ import io.taffrail.broker.queue.Queues;
 import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.broker.storage.read.ReadResult;
 import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.DeadLetter;
@@ -16,7 +15,6 @@ import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCommand.Item;
 import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.QueueResult;
-import io.taffrail.simulation.cluster.SimBrokerIncarnation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
@@ -97,7 +95,8 @@ final class HeldQueue {
     }
 
     void work(PartitionId id, int rejectedPercent) {
-        if (isStopped || !(queuesOf(id.topic(), id.partition()) instanceof Queues queues)) {
+        if (isStopped
+                || !(cluster.leaderQueues(id.topic(), id.partition()) instanceof Queues queues)) {
             return;
         }
         long token = ++nextToken;
@@ -193,20 +192,10 @@ final class HeldQueue {
             String group, String topic, Action action, Item item, Consumer<QueueResult> done) {
         UUID topicId =
                 Objects.requireNonNull(cluster.world.controllers().image().topic(topic)).id();
-        if (queuesOf(topic, item.partition()) instanceof Queues queues) {
+        if (cluster.leaderQueues(topic, item.partition()) instanceof Queues queues) {
             var _ =
                     queues.execute(QueueCommand.of(group, topicId, action, List.of(item)))
                             .thenAccept(results -> done.accept(results.getFirst()));
         }
-    }
-
-    private @Nullable Queues queuesOf(String topic, int partition) {
-        return cluster.world.controllers().image().partition(topic, partition)
-                                instanceof PartitionImage image
-                        && image.hasLeader()
-                        && cluster.world.broker(image.leader()).incarnation()
-                                instanceof SimBrokerIncarnation leader
-                ? leader.queues()
-                : null;
     }
 }

@@ -5,9 +5,7 @@ import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.storage.read.TimestampOffset;
-import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ChangeQueues;
-import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.command.ControllerCommand.ReassignPartitions;
 import io.taffrail.controller.command.ControllerCommand.Reassignment;
@@ -87,13 +85,13 @@ public final class HoldSimulation {
 
     public Tally run() {
         begin();
-        repeat(() -> isHolding, 10, () -> partitions.keySet().forEach(this::checkHeld));
+        cluster.repeat(() -> isHolding, 10, () -> partitions.keySet().forEach(this::checkHeld));
         rewind();
         if (isDefault && queue != null) {
             startQueue(queue);
-            repeat(() -> isHolding, 10, () -> checkLetters(queue));
+            cluster.repeat(() -> isHolding, 10, () -> checkLetters(queue));
         }
-        set(
+        cluster.set(
                 isDefault ? ConfigResource.ALL_BROKERS : ConfigResource.topic(TOPIC),
                 (isDefault ? "log." : "") + TopicConfigs.RETENTION_MS,
                 Integer.toString(100 + random.nextInt(1_000)));
@@ -129,8 +127,9 @@ public final class HoldSimulation {
                                     "2",
                                     TopicConfigs.SEGMENT_MS,
                                     "200")));
-            set(ConfigResource.group(HeldQueue.GROUP), ShareConfigs.OFFSET_RESET, "earliest");
-            set(
+            cluster.set(
+                    ConfigResource.group(HeldQueue.GROUP), ShareConfigs.OFFSET_RESET, "earliest");
+            cluster.set(
                     ConfigResource.group(HeldQueue.GROUP),
                     ShareConfigs.DEAD_LETTER_TOPIC,
                     HeldQueue.LETTERS);
@@ -151,8 +150,8 @@ public final class HoldSimulation {
                                 TierConfigs.ENABLE,
                                 Boolean.toString(store != null))));
         if (isDefault) {
-            groupNames.forEach(
-                    name -> set(ConfigResource.group(name), GroupConfigs.RETENTION_TOPICS, TOPIC));
+            groupNames.forEach(name ->
+                    cluster.set(ConfigResource.group(name), GroupConfigs.RETENTION_TOPICS, TOPIC));
         }
         TopicImage topic = Objects.requireNonNull(image().topic(TOPIC));
         for (PartitionImage each : topic.partitions()) {
@@ -225,19 +224,20 @@ public final class HoldSimulation {
         cluster.injectFaultsUntil(endNs, 300 + random.nextInt(4_000));
         int rejectedPercent = random.nextInt(15);
         partitions.forEach((id, groups) -> {
-            repeat(isRunning, 60, () -> write(id));
-            repeat(isRunning, 4_000, () -> reassign(id));
+            cluster.repeat(isRunning, 60, () -> write(id));
+            cluster.repeat(isRunning, 4_000, () -> reassign(id));
             groups.forEach(group ->
-                    repeat(isRunning, 200 + random.nextInt(3_000), () -> consume(id, group)));
+                    cluster.repeat(
+                            isRunning, 200 + random.nextInt(3_000), () -> consume(id, group)));
             if (queue instanceof HeldQueue workers) {
-                repeat(
+                cluster.repeat(
                         isRunning,
                         100 + random.nextInt(1_000),
                         () -> workers.work(id, rejectedPercent));
             }
         });
         if (queue != null) {
-            repeat(isRunning, 300 + random.nextInt(2_000), queue::redrive);
+            cluster.repeat(isRunning, 300 + random.nextInt(2_000), queue::redrive);
         }
         cluster.healAfter(endNs);
         if (store != null) {
@@ -277,8 +277,8 @@ public final class HoldSimulation {
     private void deleteFinished() {
         partitions.forEach((id, groups) -> {
             if (queue instanceof HeldQueue workers) {
-                repeat(() -> true, 100, () -> workers.work(id, 0));
-                repeat(() -> true, 100, workers::redrive);
+                cluster.repeat(() -> true, 100, () -> workers.work(id, 0));
+                cluster.repeat(() -> true, 100, workers::redrive);
                 await(
                         "the queue to drain",
                         () -> workers.firstHeld(id.partition()) >= leader(id).log().endOffset());
@@ -317,7 +317,7 @@ public final class HoldSimulation {
         if (!isHolding && random.nextBoolean()) {
             release();
         } else if (!isHolding) {
-            set(
+            cluster.set(
                     isDefault ? ConfigResource.ALL_BROKERS : ConfigResource.topic(TOPIC),
                     (isDefault ? "log." : "") + TopicConfigs.RETENTION_MAX_MS,
                     "2000");
@@ -353,11 +353,11 @@ public final class HoldSimulation {
 
     private void release() {
         if (!isDefault) {
-            set(ConfigResource.topic(TOPIC), TopicConfigs.RETENTION_GROUPS, "");
+            cluster.set(ConfigResource.topic(TOPIC), TopicConfigs.RETENTION_GROUPS, "");
             return;
         }
         groupNames.forEach(
-                name -> set(ConfigResource.group(name), GroupConfigs.RETENTION_TOPICS, ""));
+                name -> cluster.set(ConfigResource.group(name), GroupConfigs.RETENTION_TOPICS, ""));
         if (queue instanceof HeldQueue workers) {
             partitions
                     .keySet()
@@ -417,26 +417,6 @@ public final class HoldSimulation {
         cluster.await(
                 () -> "a leader of " + id, () -> cluster.leader(TOPIC, id.partition()) != null);
         return Objects.requireNonNull(cluster.leader(TOPIC, id.partition()));
-    }
-
-    private void set(ConfigResource resource, String name, String value) {
-        cluster.propose(
-                new AlterConfigs(
-                        resource,
-                        List.of(new ConfigEdit(name, ConfigEdit.Operation.SET, value)),
-                        false),
-                () -> value.equals(image().configs(resource).get(name)));
-    }
-
-    private void repeat(BooleanSupplier isRunning, long everyMs, Runnable task) {
-        cluster.scheduler.after(
-                1 + random.nextLong(2 * everyMs * MS),
-                () -> {
-                    if (isRunning.getAsBoolean()) {
-                        task.run();
-                        repeat(isRunning, everyMs, task);
-                    }
-                });
     }
 
     private void await(String what, BooleanSupplier attempt) {

@@ -3,11 +3,15 @@ package io.taffrail.simulation.gateway;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
+import io.taffrail.broker.queue.Queues;
 import io.taffrail.controller.command.ControllerCommand;
+import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
+import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -213,6 +217,36 @@ final class SimDeployment {
                         && view.isLeader()
                         && view.leaderEpoch() == image.leaderEpoch()
                 ? view
+                : null;
+    }
+
+    void set(ConfigResource resource, String name, String value) {
+        propose(
+                new AlterConfigs(
+                        resource,
+                        List.of(new ConfigEdit(name, ConfigEdit.Operation.SET, value)),
+                        false),
+                () -> value.equals(world.controllers().image().configs(resource).get(name)));
+    }
+
+    void repeat(BooleanSupplier isRunning, long everyMs, Runnable task) {
+        scheduler.after(
+                1 + random.nextLong(2 * everyMs * MS),
+                () -> {
+                    if (isRunning.getAsBoolean()) {
+                        task.run();
+                        repeat(isRunning, everyMs, task);
+                    }
+                });
+    }
+
+    @Nullable Queues leaderQueues(String topic, int partition) {
+        return world.controllers().image().partition(topic, partition)
+                                instanceof PartitionImage image
+                        && image.hasLeader()
+                        && world.broker(image.leader()).incarnation()
+                                instanceof SimBrokerIncarnation leader
+                ? leader.queues()
                 : null;
     }
 

@@ -283,6 +283,34 @@ class QueueScenarioTest {
         assertThat(leader.withProblems()).isEmpty();
     }
 
+    @Test
+    void aRateLimitSavesOneSecondAndIgnoresPassedRecords() {
+        set(ConfigResource.group(GROUP), ShareConfigs.RATE_LIMIT, "10");
+        becomeQuiet();
+
+        assertThat(finishFor(3_000, Action.ACCEPT)).isBetween(39, 42);
+        assertThat(finishFor(1_000, Action.PASS)).isGreaterThan(30);
+    }
+
+    private int finishFor(long ms, Action action) {
+        int finished = 0;
+        for (long endNs = world.scheduler().nowNs() + ms * MS;
+                world.scheduler().nowNs() < endNs;
+                pass(MS)) {
+            var fetch =
+                    new QueueFetch(
+                            leader,
+                            new AcquireOptions(QueueCommand.holder(TOKEN), 1, true, 1, -1),
+                            false);
+            world.scheduler().after(20 * MS, fetch::expire);
+            for (QueueFetch.Result result : await(fetch.begin(List.of(key)))) {
+                await(send(action, result.delivery().acquired().ranges().getFirst().first(), -1));
+                finished++;
+            }
+        }
+        return finished;
+    }
+
     private QueueCounts becomeQuiet() {
         create(QueueStateTopic.NAME);
         await(send(Action.CREATE, -1, -1));
