@@ -12,6 +12,8 @@ enum DeliveryGuarantee {
     AUTO_COMMIT,
     /** Every committed record at least once, in order per key. */
     KEY_ORDER,
+    /** As {@link #KEY_ORDER}, for the keys that have a target. */
+    TARGETED,
     /** Every committed record at least once. */
     ANY_ORDER
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KafkaWriter {
 
-    private static final int KEYS = 31;
+    static final int KEYS = 31;
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(60);
 
     private final String name;

@@ -69,7 +69,7 @@ final class ReaderChecker {
                 switch (reader.delivery()) {
                     case EXACTLY_ONCE, UNCOMMITTED -> checker.checkSequence(false);
                     case AT_LEAST_ONCE, AUTO_COMMIT -> checker.checkSequence(true);
-                    case KEY_ORDER -> checker.checkJobs(true);
+                    case KEY_ORDER, TARGETED -> checker.checkJobs(true);
                     case ANY_ORDER -> checker.checkJobs(false);
                 }
             }
@@ -169,7 +169,11 @@ final class ReaderChecker {
                         each);
             }
         }
-        unseen.values().forEach(each -> report(Violation.UNSEEN, "never received", each));
+        unseen.values().stream()
+                .filter(each ->
+                        reader.delivery() != DeliveryGuarantee.TARGETED
+                                || TargetReceiver.hasTarget(each.key()))
+                .forEach(each -> report(Violation.UNSEEN, "never received", each));
     }
 
     private void report(Violation violation, String what, ReadRecord record) {

@@ -28,6 +28,7 @@ final class Readers implements AutoCloseable {
     private final List<String> groups = new ArrayList<>();
     private final List<String> queues = new ArrayList<>();
     private @Nullable WebhookReceiver webhook;
+    private @Nullable TargetReceiver targets;
     private volatile boolean isDraining;
     private int lateReaders;
 
@@ -65,6 +66,12 @@ final class Readers implements AutoCloseable {
             expect(WebhookReceiver.NAME, DeliveryGuarantee.KEY_ORDER, false);
             webhook = new WebhookReceiver(topic, webhookUrl, http);
             queues.add(webhook.group());
+            expect(TargetReceiver.NAME, DeliveryGuarantee.TARGETED, false);
+            var customers = new TargetReceiver(topic, webhookUrl, http);
+            targets = customers;
+            customers.start(webhook);
+            queues.add(customers.group());
+            clients.start("target-urls", () -> customers.changeUrls(clients));
         }
         if (features.contains(Feature.ALERT)) {
             clients.start("alerts", () -> monitor.followAlerts(topic.endpoints(), clients));
@@ -184,9 +191,11 @@ final class Readers implements AutoCloseable {
     void stop() throws InterruptedException {
         soleMember.stopAndJoin();
         clients.stopAndJoin();
-        if (webhook != null) {
+        if (webhook != null && targets != null) {
             // A webhook outlives its topic.
-            http.sendUntilKnown("DELETE", webhook.path(), "", "Accept", "application/json");
+            for (String path : List.of(webhook.path(), targets.path())) {
+                http.sendUntilKnown("DELETE", path, "", "Accept", "application/json");
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.taffrail.faults;
 
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -37,6 +38,10 @@ final class WebhookReceiver implements AutoCloseable {
         // A gateway that is paused in the middle of a request must not block the others.
         server.setExecutor(Thread::startVirtualThread);
         server.start();
+    }
+
+    void on(String path, HttpHandler handler) {
+        server.createContext(path, handler);
     }
 
     String path() {

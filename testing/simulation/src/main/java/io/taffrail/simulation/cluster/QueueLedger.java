@@ -76,6 +76,16 @@ final class QueueLedger {
         processed.add(offset);
     }
 
+    /** As {@link #processed}, for a worker whose records can be finished without that. */
+    void processedInOrder(long offset) {
+        for (long earlier = 0; earlier < offset; earlier++) {
+            if (haveSameKey(earlier, offset) && !isAccountedFor(earlier)) {
+                fail("offset %d is processed before offset %d of its key", offset, earlier);
+            }
+        }
+        processed(offset);
+    }
+
     void confirmed(long offset, String why) {
         finals.putIfAbsent(offset, new Final(world.scheduler().nowNs(), why));
     }

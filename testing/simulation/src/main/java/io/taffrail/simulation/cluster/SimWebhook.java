@@ -3,18 +3,15 @@ package io.taffrail.simulation.cluster;
 import io.taffrail.broker.queue.QueueFetch;
 import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.gateway.clusterclient.Received.Job;
-import io.taffrail.gateway.delivery.Attempt;
-import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
-import io.taffrail.gateway.delivery.Dispatcher;
+import io.taffrail.gateway.delivery.Dispatch;
 import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.delivery.WebhookDelivery;
 import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.runtime.Retries;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCommand.Item;
@@ -25,18 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the gateway's {@link Dispatcher} in a process that is paused, killed and replaced, and
- * checks each request and settlement.
- */
+/** Runs the gateway's {@link Dispatch} in a process that is paused, killed and replaced. */
 final class SimWebhook implements QueueSimulation.Worker {
     private static final long MS = 1_000_000;
-    private static final long START_WITHIN_MS = 700;
+    static final long START_WITHIN_MS = 700;
     private static final long LOCK_MS = START_WITHIN_MS + SimEndpoint.TIMEOUT_MS + 300;
     private static final long TICK_MS = 50;
     private static final Rejection NO_RESPONSE =
@@ -49,7 +41,23 @@ final class SimWebhook implements QueueSimulation.Worker {
     private final int address;
     private final Random random;
     private final int concurrency;
-    private final SimEndpoint endpoint;
+    private Endpoints endpoints;
+
+    /** The receivers, and the checks of what they get. */
+    interface Endpoints {
+
+        Dispatch dispatcher(Gateway gateway, int concurrency, DeliveryMemory.Account memory);
+
+        /** The key of the record's target, or null. */
+        @Nullable String keyOf(long offset);
+
+        default void onLocked(long offset, int deliveryCount, long sentNs) {}
+
+        /** False while finished records will be delivered again. */
+        default boolean isSettled() {
+            return true;
+        }
+    }
 
     SimWebhook(
             SimWorld world,
@@ -65,7 +73,23 @@ final class SimWebhook implements QueueSimulation.Worker {
         this.address = address;
         this.random = random;
         this.concurrency = 1 + random.nextInt(12);
-        this.endpoint = new SimEndpoint(ledger, random, world.scheduler().nowNs() / MS);
+        this.endpoints =
+                new SimUrl(
+                        world,
+                        ledger,
+                        new SimEndpoint(ledger, random, world.scheduler().nowNs() / MS));
+    }
+
+    static SimWebhook withTargets(
+            SimWorld world,
+            SimQueues queues,
+            QueueLedger ledger,
+            QueueKey key,
+            int address,
+            Random random) {
+        var webhook = new SimWebhook(world, queues, ledger, key, address, random);
+        webhook.endpoints = new SimTargets(webhook, world, ledger, key, random);
+        return webhook;
     }
 
     @Override
@@ -104,10 +128,15 @@ final class SimWebhook implements QueueSimulation.Worker {
                                         key.topicId(),
                                         Action.DESCRIBE,
                                         List.of(Item.of(key.partition())))));
-        return due.thenCompose(command -> execute(process, command));
+        return due.thenCompose(command ->
+                endpoints.isSettled()
+                        ? execute(process, command)
+                                .thenApply(
+                                        result -> endpoints.isSettled() ? result : QueueResult.DONE)
+                        : CompletableFuture.completedFuture(QueueResult.DONE));
     }
 
-    private CompletableFuture<QueueResult> execute(SimProcess caller, QueueCommand command) {
+    CompletableFuture<QueueResult> execute(SimProcess caller, QueueCommand command) {
         return queues.call(
                 address,
                 caller,
@@ -123,15 +152,11 @@ final class SimWebhook implements QueueSimulation.Worker {
     }
 
     /** One process of the webhook's gateway. */
-    private final class Gateway implements Dispatcher.Ports {
+    final class Gateway {
         final SimProcess process = new SimProcess(world.scheduler());
         private final DeliveryMemory.Account memory = new DeliveryMemory(64 << 20).open();
-        private final Dispatcher dispatcher =
-                new Dispatcher(concurrency, START_WITHIN_MS, SimEndpoint.TIMEOUT_MS, memory, this);
-        private final Map<Long, Long> lockEndsMs = new HashMap<>();
-        private final TreeSet<Long> inFlight = new TreeSet<>();
-        private final TreeSet<Long> accepted = new TreeSet<>();
-        private long retryAtMs;
+        private final Dispatch dispatcher = endpoints.dispatcher(this, concurrency, memory);
+        final Map<Long, Long> lockEndsMs = new HashMap<>();
         private boolean isReceiving;
 
         void tick() {
@@ -139,7 +164,7 @@ final class SimWebhook implements QueueSimulation.Worker {
             process.after(TICK_MS * MS, this::tick);
         }
 
-        private void step() {
+        void step() {
             dispatcher.dispatch();
             if (!isReceiving && dispatcher.wanted() > 0) {
                 receive();
@@ -185,7 +210,7 @@ final class SimWebhook implements QueueSimulation.Worker {
             }
             for (var range : result.delivery().acquired().ranges()) {
                 for (long offset = range.first(); offset <= range.last(); offset++) {
-                    ledger.delivered(offset, range.deliveryCount(), sentNs);
+                    endpoints.onLocked(offset, range.deliveryCount(), sentNs);
                     lockEndsMs.put(offset, sentNs / MS + LOCK_MS);
                     var record = new WebhookRecordId(key.partition(), offset);
                     var job =
@@ -194,7 +219,14 @@ final class SimWebhook implements QueueSimulation.Worker {
                                     key.partition(),
                                     offset,
                                     range.deliveryCount());
-                    var message = new Message("msg_" + offset, record, new byte[0]);
+                    var message =
+                            new Message(
+                                    "msg_" + offset,
+                                    record,
+                                    endpoints.keyOf(offset),
+                                    Message.JSON,
+                                    List.of(),
+                                    new byte[0]);
                     var reserved = Objects.requireNonNull(memory.take(100, dispatcher.priority()));
                     dispatcher.add(
                             List.of(
@@ -204,61 +236,8 @@ final class SimWebhook implements QueueSimulation.Worker {
             }
         }
 
-        @Override
-        public long nowMs() {
-            return world.scheduler().nowNs() / MS;
-        }
-
-        @Override
-        public Retries retries() {
-            return new Retries(50, 1_000, ledger.deliveryLimit());
-        }
-
-        @Override
-        public void send(Message message, Consumer<Attempt> onResult) {
-            Violation.require(nowMs() >= retryAtMs, "a request ignores Retry-After");
-            Violation.require(inFlight.size() < concurrency, "a request exceeds the concurrency");
-            Attempt attempt = endpoint.respond(message, nowMs());
-            if (message.record() != null) {
-                track(message.record().offset(), attempt);
-            }
-            process.after(
-                    attempt.durationNs() + 1,
-                    () -> {
-                        retryAtMs = Math.max(retryAtMs, nowMs() + attempt.retryAfterMs());
-                        onResult.accept(attempt);
-                        step();
-                    });
-        }
-
-        private void track(long offset, Attempt attempt) {
-            // A new leader cannot make a key wait for a record that compaction has removed.
-            var excluding = world.isCompacted() ? inFlight.tailSet(offset) : inFlight;
-            if (excluding.stream().anyMatch(other -> ledger.areOrdered(offset, other))) {
-                ledger.fail("offset %d is sent during another request for its key", offset);
-            }
-            if (accepted.tailSet(offset, false).stream()
-                    .anyMatch(later -> ledger.areOrdered(offset, later))) {
-                ledger.fail("offset %d is sent after a later record of its key", offset);
-            }
-            if (!accepted.contains(offset)
-                    && nowMs() + SimEndpoint.TIMEOUT_MS > lockEndsMs.getOrDefault(offset, 0L)) {
-                ledger.fail("the request for offset %d can outlast its lock", offset);
-            }
-            if (attempt.outcome() == AttemptOutcome.DELIVERED) {
-                accepted.add(offset);
-            }
-            inFlight.add(offset);
-            world.scheduler().after(attempt.durationNs(), () -> inFlight.remove(offset));
-        }
-
-        @Override
-        public void settle(Job job, Settlement verdict, @Nullable String reason) {
+        void settle(Job job, Settlement verdict, @Nullable String reason) {
             Action action = verdict.action();
-            if ((action == Action.RELEASE || action == Action.REJECT)
-                    && !endpoint.isBad(job.offset())) {
-                ledger.fail("the outage causes a %s of offset %d", action, job.offset());
-            }
             var item = new Item(key.partition(), job.offset(), Long.parseLong(job.receipt()));
             var _ =
                     execute(

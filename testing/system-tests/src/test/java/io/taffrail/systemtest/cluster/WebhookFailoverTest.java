@@ -7,10 +7,13 @@ import io.taffrail.systemtest.Program;
 import io.taffrail.systemtest.queues.WebhookReceiver;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -20,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A webhook's gateway is killed, and later its endpoint is down for 30 seconds. */
+/** A webhook's gateway is killed, and its endpoints fail. */
 @Tag("swarm")
 @Tag("failover")
 @Tag("system")
@@ -91,6 +94,80 @@ class WebhookFailoverTest {
             assertCompleteAndOrdered(receiver.requests("orders"));
             System.out.printf(
                     "%d requests for %d records; killed after %d%n", count.get(), RECORDS, atKill);
+        }
+    }
+
+    @Test
+    void eachTargetGetsOnlyItsRecordsInOrderThroughKillsAddedPartitionsAndANewUrl()
+            throws Exception {
+        try (var receiver = new WebhookReceiver();
+                var cluster =
+                        LocalCluster.withEnvironment(
+                                directory,
+                                List.of("TAFFRAIL_GATEWAY_WEBHOOKTARGETS=" + receiver.origin()),
+                                "--controllers",
+                                "1")) {
+            cluster.createTopic("orders", 3);
+            JsonNode created = curl("-X PUT -d '{\"targets\":true}' " + cluster.httpUrl(1) + HOOK);
+            int owner = created.get("gateway").asInt() - 999;
+            String survivor = cluster.httpUrl(3 - owner);
+            List<WebhookReceiver.Request> accepted =
+                    Collections.synchronizedList(new ArrayList<>());
+            var invalid = new AtomicInteger();
+            IntFunction<JsonNode> put =
+                    key ->
+                            curl(
+                                    "-X PUT -d '{\"url\":\"%s/k%d\"}' %s%s/targets/k%d"
+                                            .formatted(
+                                                    receiver.origin(), key, survivor, HOOK, key));
+            for (int key = 0; key < KEYS; key++) {
+                String name = "k" + key;
+                String secret = put.apply(key).get("secret").asString();
+                receiver.on(
+                        name,
+                        (request, exchange) -> {
+                            boolean isOwn = request.json().get("key").asString().equals(name);
+                            invalid.addAndGet(isOwn && request.isSignedWith(secret) ? 0 : 1);
+                            accepted.add(request);
+                            WebhookReceiver.status(204).respond(request, exchange);
+                        });
+            }
+            receiver.on("broken", WebhookReceiver.status(500));
+            for (int key = 0; key < KEYS; key += 10) {
+                curl(
+                        "-X PUT -d '{\"url\":\"%s/broken\"}' %s%s/targets/k%d"
+                                .formatted(receiver.origin(), survivor, HOOK, key));
+            }
+
+            produce(cluster, 0, RECORDS / 2);
+            await().pollInterval(Duration.ofMillis(10))
+                    .atMost(PATIENCE)
+                    .until(() -> accepted.size() > RECORDS / 10);
+            cluster.run("kill", "gateway-" + owner);
+            // Only a target that has failed keeps its order when its key moves.
+            await().atMost(PATIENCE)
+                    .until(() ->
+                            curl(survivor + HOOK).at("/queue/accepted").asInt(0)
+                                            == RECORDS / 2 * 9 / 10
+                                    && curl(survivor + HOOK).at("/target_counts/failing").asInt(0)
+                                            == KEYS / 10);
+            curl(
+                    "-X PATCH -H 'Content-Type: application/json' -d '{\"partitions_count\":7}' "
+                            + survivor
+                            + "/v3/clusters/local/topics/orders");
+            await().atMost(PATIENCE)
+                    .until(() -> curl(survivor + HOOK).at("/queue/partitions").size() == 7);
+            produce(cluster, RECORDS / 2, RECORDS);
+            cluster.run("kill", "broker-1");
+            for (int key = 0; key < KEYS; key += 10) {
+                int repaired = key;
+                await().atMost(PATIENCE).until(() -> put.apply(repaired).has("url"));
+            }
+
+            await().atMost(PATIENCE)
+                    .until(() -> curl(survivor + HOOK).at("/queue/accepted").asInt(0) == RECORDS);
+            assertThat(invalid).hasValue(0);
+            assertCompleteAndOrdered(accepted);
         }
     }
 
