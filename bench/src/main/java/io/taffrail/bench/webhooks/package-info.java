@@ -1,4 +1,7 @@
-/** The endpoint of {@code bench/webhooks}. It has one thread. */
+/**
+ * The endpoints of {@code bench/webhooks} and {@code bench/targets}, each on one thread, and the
+ * load of the latter.
+ */
 @NullMarked
 package io.taffrail.bench.webhooks;
 
