@@ -21,6 +21,7 @@ final class AccessSentences {
                     "OFFSETS_SET",
                     "MEMBERS_REMOVED",
                     "DEAD_LETTERS_DISMISSED",
+                    "RECORDS_REPLAYED",
                     "TRANSACTION_ABORTED",
                     "TRANSACTION_COMMITTED",
                     "VOTER_ADDED",

@@ -105,19 +105,19 @@ public final class WebhookDefinitions {
         return defaults;
     }
 
-    /**
-     * @throws IllegalArgumentException if a change would let one target delay the others
-     */
-    public static void requireSettingsOfTargets(List<ConfigChange> changes) {
+    /** Rejects a change that would reorder a target's records, or let it delay the others. */
+    public static @Nullable Rejection rejectionForTargets(List<ConfigChange> changes) {
         Map<String, String> required =
                 Map.of(ShareConfigs.ORDERING, "key", ShareConfigs.KEY_BACKLOGS, "true");
         for (ConfigChange each : changes) {
             if (required.get(each.name()) instanceof String value && !value.equals(each.value())) {
-                throw new IllegalArgumentException(
+                return new Rejection(
+                        ErrorCode.INVALID_REQUEST,
                         "a webhook with targets needs %s=%s: omit the setting"
                                 .formatted(each.name(), value));
             }
         }
+        return null;
     }
 
     /** Checks the settings without applying them. */

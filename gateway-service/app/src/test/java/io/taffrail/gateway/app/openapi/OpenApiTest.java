@@ -38,6 +38,11 @@ class OpenApiTest {
                     "/v3/clusters/{cluster}/brokers/{broker}/decommission",
                     "/topics/{topic}/webhooks/{name}/skip",
                     "/topics/{topic}/webhooks/{name}/test",
+                    "/topics/{topic}/webhooks/{name}/targets/{key}/test",
+                    "/topics/{topic}/webhooks/{name}/targets/{key}/resume",
+                    "/topics/{topic}/webhooks/{name}/targets/{key}/skip",
+                    "/topics/{topic}/webhooks/{name}/records/{partition}/{offset}/resend",
+                    "/topics/{topic}/queues/{group}/records/{partition}/{offset}/resend",
                     "/ui/v1/canary/drill",
                     "/ui/v1/connectors/{cluster}");
 

@@ -186,6 +186,10 @@ public final class QueueAdministration {
         boolean isWebhook =
                 current.access().webhooks().keySet().stream()
                         .anyMatch(id -> id.group().equals(group));
+        if (current.access().webhooks().values().stream()
+                .anyMatch(each -> each.hasTargets() && each.id().group().equals(group))) {
+            orProblem(WebhookDefinitions.rejectionForTargets(requested));
+        }
         List<ConfigChange> changes =
                 DeadLetterCopies.addTo(
                         isWebhook

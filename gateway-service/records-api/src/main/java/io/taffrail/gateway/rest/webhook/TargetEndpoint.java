@@ -285,7 +285,7 @@ public final class TargetEndpoint {
 
     private void resume(OfKey of) throws IOException {
         var _ = JsonBody.readOptional(of.request.body(), NoFields.class);
-        Target after = of.change(now -> now.with(now.health().enabled()));
+        Target after = of.change(now -> now.with(now.health().enabled().restarted()));
         orProblem(of.targets.wake(of.key));
         send(of.call(), 200, view(after));
     }

@@ -11,6 +11,7 @@ import io.taffrail.gateway.webhook.WebhookSecrets;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.access.Webhook.Secret;
 import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import java.util.List;
 import java.util.Map;
@@ -139,8 +140,9 @@ record WebhookRequest(
                                 .formatted(each.name()));
             }
         }
-        if (hasTargets) {
-            WebhookDefinitions.requireSettingsOfTargets(changes);
+        if (hasTargets
+                && WebhookDefinitions.rejectionForTargets(changes) instanceof Rejection why) {
+            throw new IllegalArgumentException(why.message());
         }
         return changes;
     }
