@@ -9,6 +9,8 @@ import { backoffMs, sleep } from "./timing.js";
 const SILENT_TICKS_MAX = 4;
 const AUTH_ID = "auth";
 const DAY_MS = 86_400_000;
+/** The close codes that another connection would get too, as HTTP statuses. */
+const STATUSES: Record<number, number> = { 1009: 413, 4401: 401, 4403: 403 };
 
 /** @internal One WebSocket with one subscription. It detects silence and renews its token. */
 export class Connection {
@@ -48,15 +50,17 @@ export class Connection {
     const lost = (code: number, reason: string) =>
       new ConnectionError(`the connection to ${url} closed with code ${code}${reason && `: ${reason}`}`);
     socket.onclose = ({ code, reason }) =>
-      this.close(code === 4401 || code === 4403 ? errorOf(code - 4000, reason) : lost(code, reason));
+      this.close(code in STATUSES ? errorOf(STATUSES[code]!, reason) : lost(code, reason));
     // Some versions of Node.js report a failed handshake without a close event.
     socket.onerror = () => this.wasOpen || this.close(lost(1006, ""));
     signal?.addEventListener("abort", this.#wake);
     void this.#detectSilence(url, gateways.silenceMs);
   }
 
-  send(frame: ClientFrame): void {
-    if (this.wasOpen && !this.closed.aborted) this.#socket.send(stringifyJson(frame));
+  /** @param frame a frame, or its JSON text */
+  send(frame: ClientFrame | string): void {
+    if (this.wasOpen && !this.closed.aborted)
+      this.#socket.send(typeof frame === "string" ? frame : stringifyJson(frame));
   }
 
   /** The next frame. Returns undefined after the last frame of a closed connection, or when the signal is aborted. */

@@ -18,6 +18,7 @@ export interface ClientOptions {
 type Request = { method?: string; body?: string; headers?: Record<string, string> };
 
 const DAY_MS = 86_400_000;
+const NO_CONTENT = 204;
 
 /** @internal The gateways of a cluster, and HTTP requests with failover between them. */
 export class Gateways {
@@ -68,7 +69,7 @@ export class Gateways {
       try {
         token = await this.credentials.token();
         const [response, text] = await this.fetch(url + path, token, request);
-        if (response.ok) return parseJson(text) as T;
+        if (response.ok) return (response.status === NO_CONTENT ? undefined : parseJson(text)) as T;
         delayMs = Math.max(delayMs, 1000 * Number(response.headers.get("Retry-After")) || 0);
         throw responseError(response, text);
       } catch (error) {
@@ -109,6 +110,13 @@ export class Gateways {
       throw new ConnectionError(`no response from ${url}: check that the gateway is reachable${origin}`, cause);
     }
   }
+}
+
+/** @internal A name as part of a path. A URL would resolve "." and ".." to another resource, even if they are encoded. */
+export function segment(name: string): string {
+  if (typeof name !== "string" || /^\.{0,2}$/.test(name))
+    throw new TypeError(`invalid name "${name}": use a string other than "", "." and ".."`);
+  return encodeURIComponent(name);
 }
 
 /** @internal */

@@ -1,12 +1,16 @@
-import type { AppendedRecord, PendingRecord, ScheduledRecord } from "./api.js";
+import type { AppendedRecord, CommittedRecord, PendingRecord, ScheduledRecord } from "./api.js";
 import { bufferSize } from "./credit.js";
-import { type ClientOptions, Gateways } from "./gateways.js";
-import type { NewRecord } from "./new-record.js";
+import { type ClientOptions, Gateways, segment } from "./gateways.js";
+import { randomId } from "./json.js";
+import { type AddressedRecord, type NewRecord, recordsField } from "./new-record.js";
 import { known } from "./options.js";
-import { type ProduceOptions, Producer } from "./producer.js";
+import { type ProduceOptions, Producer, requireKey } from "./producer.js";
+import { readRow } from "./row.js";
 import { cancel, delayed, type Delivery, pendingRecords } from "./schedule.js";
 import { type SubscribeOptions, Subscription } from "./subscription.js";
+import { type Support, support } from "./support.js";
 import { type TableOptions, tableVersions } from "./table.js";
+import { webhook, type WebhookHandle } from "./webhook.js";
 import { type JobHandler, work, type WorkOptions } from "./worker.js";
 
 export type * from "./api.js";
@@ -24,8 +28,11 @@ export {
 } from "./errors.js";
 export { ExactNumber, parseJson, stringifyJson } from "./json.js";
 export type { ConsumedRecord } from "./records.js";
+export type { DeliveryEvent, RecordPosition, RecordStatus, Replay, Since } from "./support.js";
+export type { Attempt, Target, TargetHandle, TargetOptions, TargetQuery } from "./webhook.js";
 export { type Job, RejectJob, RetryJob } from "./worker.js";
 export type {
+  AddressedRecord,
   ClientOptions,
   Delivery,
   JobHandler,
@@ -33,7 +40,9 @@ export type {
   ProduceOptions,
   SubscribeOptions,
   Subscription,
+  Support,
   TableOptions,
+  WebhookHandle,
   WorkOptions,
 };
 
@@ -63,6 +72,15 @@ export class Taffrail {
   ): Promise<AppendedRecord | AppendedRecord[]> {
     const results = await this.#producer.produce(topic, [records].flat(), known(options, PRODUCE));
     return Array.isArray(records) ? results : results[0]!;
+  }
+
+  /** Writes records to any topics, all or none, and exactly once. To commit an input too, use `Subscription.transaction`. */
+  async transaction(records: readonly AddressedRecord[], options: ProduceOptions = {}): Promise<CommittedRecord[]> {
+    const key = requireKey(known(options, PRODUCE).idempotencyKey) ?? randomId();
+    const headers = { "Content-Type": "application/json", "Idempotency-Key": key };
+    const body = `{${recordsField(records)}}`;
+    if (records.length === 0) return [];
+    return (await this.#gateways.post<{ results: CommittedRecord[] }>("transactions", body, headers)).results;
   }
 
   /** Delivers a record later, exactly once. Resolves when it is stored. */
@@ -107,6 +125,21 @@ export class Taffrail {
   table<V = unknown>(topic: string, options: TableOptions = {}): AsyncGenerator<ReadonlyMap<string, V>, void> {
     known(options, { ...READ, buffer: 0 });
     return tableVersions(this.#gateways, topic, options, bufferSize(options));
+  }
+
+  /** The value of a text key in a compacted topic, or undefined. It includes all transactions that were committed before. */
+  get<V = unknown>(topic: string, key: string): Promise<V | undefined> {
+    return readRow(this.#gateways, topic, key);
+  }
+
+  /** The records of an existing queue. */
+  queue(topic: string, group: string): Support {
+    return support(this.#gateways, `topics/${segment(topic)}/queues/${segment(group)}`);
+  }
+
+  /** The targets and records of an existing webhook. */
+  webhook(topic: string, name: string): WebhookHandle {
+    return webhook(this.#gateways, `topics/${segment(topic)}/webhooks/${segment(name)}`);
   }
 
   /** Processes a queue. Resolves when the signal is aborted and the jobs in progress have finished. */

@@ -1,9 +1,18 @@
-import type { PartitionOffset, ServerFrame, TopicPartition } from "./api.js";
+import type {
+  CommittedFrame,
+  CommittedRecord,
+  ErrorFrame,
+  PartitionOffset,
+  ServerFrame,
+  TopicPartition,
+} from "./api.js";
 import type { Connection } from "./connection.js";
 import { errorOf, type TaffrailError } from "./errors.js";
+import { stringifyJson } from "./json.js";
 import { ID } from "./records.js";
 
 const NOT_ASSIGNED = 409;
+const TRANSACTION_ID = "t";
 const nameOf = ({ topic, partition }: TopicPartition) => `${topic}:${partition}`;
 
 /** @internal The commits of a group member on one connection. One is in flight, and later ones are merged. */
@@ -14,12 +23,16 @@ export class Membership {
   readonly #epochs = new WeakMap<object, number>();
   readonly #revocations = new Map<string, number>();
   #inFlight: ((error?: TaffrailError) => void) | undefined;
+  #onTransactionEnd: ((response?: CommittedFrame | ErrorFrame) => void) | undefined;
   #last: Promise<TaffrailError | undefined> = Promise.resolve(undefined);
 
   constructor(connection: Connection) {
     this.#connection = connection;
     connection.intercept = (frame) => this.#receive(frame);
-    connection.closed.addEventListener("abort", () => this.#inFlight?.(this.#closedError()));
+    connection.closed.addEventListener("abort", () => {
+      this.#inFlight?.(this.#closedError());
+      this.#onTransactionEnd?.();
+    });
   }
 
   /** False for a buffered record that another member, or the next connection, receives again. */
@@ -33,6 +46,26 @@ export class Membership {
     if (this.#due.size === 0) this.#last = this.#last.then(() => this.#send());
     this.#due.set(nameOf(record), { topic, partition, offset });
     return this.#last;
+  }
+
+  /**
+   * Writes records and commits an offset, which the gateway allows only while this member owns its partition. Resolves
+   * with null if it was not confirmed. The group's offset then decides whether the record is delivered again.
+   */
+  async transact(recordsField: string, group: string, last: PartitionOffset): Promise<CommittedRecord[] | null> {
+    const head = stringifyJson({ type: "transaction", id: TRANSACTION_ID, offsets: { [group]: [last] } });
+    this.#connection.send(`{${recordsField},${head.slice(1)}`);
+    const response = await new Promise<CommittedFrame | ErrorFrame | undefined>(
+      (resolve) => (this.#onTransactionEnd = resolve),
+    );
+    if (response?.type !== "error") return response?.results ?? null;
+    const { status, detail, error_code, retryable } = response;
+    const canRetry = retryable || status === NOT_ASSIGNED;
+    const error = errorOf(status, detail, error_code, canRetry);
+    if (!canRetry) throw error;
+    // A new member starts at the committed offset, and the group fences this one's transaction if it is still running.
+    this.#connection.close(error);
+    return null;
   }
 
   /** Resolves when no commit is outstanding. */
@@ -55,6 +88,10 @@ export class Membership {
       for (const record of frame.records) this.#epochs.set(record, this.#epoch(record as TopicPartition));
     if (frame.type === "revoked")
       for (const partition of frame.partitions) this.#revocations.set(nameOf(partition), this.#epoch(partition) + 1);
+    if ((frame.type === "committed" || frame.type === "error") && frame.id === TRANSACTION_ID) {
+      this.#onTransactionEnd!(frame);
+      return true;
+    }
     const finish = this.#inFlight;
     // A commit that loses the race with a rebalance does not end the subscription.
     if (!finish || !(frame.type === "acked" || (frame.type === "error" && frame.status === NOT_ASSIGNED))) return false;

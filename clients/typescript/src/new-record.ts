@@ -5,6 +5,12 @@ import { receivedBytes } from "./received-bytes.js";
 /** A string is stored as text, a `Uint8Array` or `ArrayBuffer` as bytes, and plain data as JSON. A null value is a tombstone. */
 export type NewRecord = Omit<RecordEnvelope, "topic" | `deliver_${string}`> & { value: unknown };
 
+/** A record of a transaction. */
+export type AddressedRecord = NewRecord & { topic: string };
+
+/** @internal The field `records` of a transaction. */
+export const recordsField = (records: readonly AddressedRecord[]): string => `"records":[${records.map(line)}]`;
+
 // A record that was read can be produced again.
 const OF_READS =
   /^(topic|offset|type|receipt|delivery_count|locked_until|decode_error|id|state|status|error|event|(key|value)_(json|schema_id)|deliver_(after|at|id))$/;

@@ -12,6 +12,13 @@ export interface ProduceOptions {
 const BATCH_RECORDS_MAX = 1_000;
 const BATCH_CHARACTERS_MAX = 500_000;
 
+/** @internal */
+export function requireKey(key: string | undefined): string | undefined {
+  if (key !== undefined && (typeof key !== "string" || !/^[ -~]{1,255}$/.test(key)))
+    throw new TypeError(`invalid idempotencyKey "${key}": use a string of 1 to 255 printable ASCII characters`);
+  return key;
+}
+
 /** One call of `produce`. Its records are never split. */
 interface Call {
   lines: string;
@@ -39,8 +46,7 @@ export class Producer {
     return new Promise((resolve, reject) => {
       if (typeof topic !== "string" || !/^(?!\.\.?$)[\w.-]+$/.test(topic))
         throw new TypeError(`invalid topic name "${topic}": use letters, digits, ".", "_" and "-"`);
-      if (key !== undefined && (typeof key !== "string" || !/^[ -~]{1,255}$/.test(key)))
-        throw new TypeError(`invalid idempotencyKey "${key}": use a string of 1 to 255 printable ASCII characters`);
+      requireKey(key);
       if (records.length === 0) return resolve([]);
       const call = {
         lines: records.map(line).join(""),

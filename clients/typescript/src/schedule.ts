@@ -1,6 +1,6 @@
 import type { PendingPage, PendingRecord } from "./api.js";
 import { NotFoundError } from "./errors.js";
-import type { Gateways } from "./gateways.js";
+import { type Gateways, segment } from "./gateways.js";
 import type { NewRecord } from "./new-record.js";
 
 /** `after` is a duration such as "10m", or milliseconds. A pending record with the same `id` is replaced. */
@@ -22,7 +22,7 @@ export function delayed(record: NewRecord, { after, at, id }: Delivery): NewReco
 
 const NOT_PENDING = 40410;
 
-const pathOf = (topic: string) => `topics/${encodeURIComponent(topic)}/scheduled`;
+const pathOf = (topic: string) => `topics/${segment(topic)}/scheduled`;
 
 /** @internal */
 export async function* pendingRecords(gateways: Gateways, topic: string): AsyncGenerator<PendingRecord, void> {
@@ -35,10 +35,8 @@ export async function* pendingRecords(gateways: Gateways, topic: string): AsyncG
 
 /** @internal */
 export async function cancel(gateways: Gateways, topic: string, id: string): Promise<boolean> {
-  if (typeof id !== "string" || /^\.{0,2}$/.test(id))
-    throw new TypeError(`invalid id "${id}": use the id of a scheduled record`);
   try {
-    await gateways.request(`${pathOf(topic)}/${encodeURIComponent(id)}`, { method: "DELETE" });
+    await gateways.request(`${pathOf(topic)}/${segment(id)}`, { method: "DELETE" });
     return true;
   } catch (error) {
     if (error instanceof NotFoundError && error.code === NOT_PENDING) return false;

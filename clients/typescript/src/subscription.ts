@@ -1,8 +1,10 @@
-import type { SubscribeFrame, TopicRecord } from "./api.js";
+import type { CommittedRecord, SubscribeFrame, TopicRecord } from "./api.js";
 import { bufferSize, creditFor, type StreamOptions } from "./credit.js";
 import { PositionLostError, type Reset } from "./errors.js";
 import type { Gateways } from "./gateways.js";
+import { HeldRecord } from "./held-record.js";
 import { Membership } from "./membership.js";
+import type { AddressedRecord } from "./new-record.js";
 import { connections } from "./reconnect.js";
 import { type ConsumedRecord, formats, ID } from "./records.js";
 import { sleep, within } from "./timing.js";
@@ -39,7 +41,7 @@ export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V
   #resume: string | undefined;
   /** The next record of the frame in progress. Without one, `#resume` is exact. */
   #next: TopicRecord | undefined;
-  #commit: (() => Promise<Error | undefined>) | undefined;
+  #held: HeldRecord | undefined;
 
   /** @internal */
   constructor(gateways: Gateways, topics: string[], options: SubscribeOptions) {
@@ -62,10 +64,27 @@ export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V
 
   /** Commits the current record of a group member, and waits for the confirmation. Call it before `break`. */
   async commit(): Promise<void> {
-    if (!this.#commit)
-      throw new TypeError("there is nothing to commit: call commit() in a loop over a subscription with a group");
-    const error = await this.#commit();
-    if (error) throw error;
+    return this.#current().commit();
+  }
+
+  /**
+   * Writes the results of a group member's current record and commits that record, atomically and so exactly once.
+   * Resolves with null if a rebalance or a failure has interrupted it. Continue the loop then: the group delivers the
+   * record again unless the transaction was committed.
+   */
+  async transaction(
+    records: readonly AddressedRecord[],
+    options: Record<string, never> = {},
+  ): Promise<CommittedRecord[] | null> {
+    if (Object.keys(options).length > 0)
+      throw new TypeError(`unknown option "${Object.keys(options)[0]}": pass only the records`);
+    return this.#current().transact(records);
+  }
+
+  #current(): HeldRecord {
+    if (!this.#held)
+      throw new TypeError("there is nothing to commit: call this in a loop over a subscription with a group");
+    return this.#held;
   }
 
   async *#read(
@@ -121,10 +140,11 @@ export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V
             if (member && !member.owns(record)) break;
             this.#next = records[index + 1];
             // Positions and commits include the markers after a record, whose deletion would look like a loss.
-            this.#commit =
-              member && (() => member.commit({ ...record, offset: lastCovered(record, records[index + 1], resume) }));
+            const held = member && new HeldRecord(member, group!, record, lastCovered(record, this.#next, resume));
+            this.#held = held;
             yield record as ConsumedRecord<V>;
-            void this.#commit?.();
+            this.#held = undefined;
+            if (held) await held.finish();
             // A loop without I/O would otherwise hold back commits and pongs until the gateway drops the member.
             if (member && performance.now() - pausedAtMs > BUSY_MS_MAX) {
               await sleep(0);
@@ -136,6 +156,7 @@ export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V
           consumed(records.length);
         }
       } finally {
+        this.#held = undefined;
         if (member) await within(member.idle, gateways.silenceMs);
       }
     }

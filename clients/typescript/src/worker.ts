@@ -15,7 +15,7 @@ const QUEUE_DELETED_TITLE = "Group not found";
 
 export type Job<V = unknown> = Omit<WorkQueueRecord, "value"> & { value: V };
 
-/** Returning acknowledges the job, and throwing releases it. The signal is aborted if the job's lock is lost. */
+/** Returning acknowledges the job, and throwing releases it with the error's message as the reason. The signal is aborted if the job's lock is lost. */
 export type JobHandler<V = unknown> = (job: Job<V>, lock: AbortSignal) => unknown;
 
 export interface WorkOptions<V = unknown> extends ReadOptions {
@@ -36,9 +36,19 @@ export class RejectJob extends Error {
 export class RetryJob extends Error {
   override name = "RetryJob";
 
-  constructor(readonly delayMs: number) {
-    super(`retry after ${requireRange("delayMs", delayMs, 0, DELAY_MS_MAX)} ms`);
+  constructor(
+    readonly delayMs: number,
+    reason = `retry after ${delayMs} ms`,
+  ) {
+    super(reason);
+    requireRange("delayMs", delayMs, 0, DELAY_MS_MAX);
   }
+}
+
+/** The message of whatever a handler has thrown, without the half of a character that truncation can leave. */
+function reasonOf(error: unknown): string | undefined {
+  const message: unknown = (error as Error | undefined)?.message ?? error;
+  return typeof message === "string" ? message.slice(0, REASON_LENGTH_MAX).replace(/\p{Cs}/gu, "") : undefined;
 }
 
 /** @internal */
@@ -70,13 +80,9 @@ export async function work<V>(
     try {
       await handler(job, lock.signal);
     } catch (error) {
-      if (error instanceof RejectJob)
-        settlement = {
-          type: "reject",
-          receipts,
-          reason: error.message.slice(0, REASON_LENGTH_MAX).replace(/[\ud800-\udbff]$/, ""),
-        };
-      else settlement = { type: "nack", receipts, delay_ms: error instanceof RetryJob ? error.delayMs : undefined };
+      const failure = { receipts, reason: reasonOf(error) };
+      if (error instanceof RejectJob) settlement = { type: "reject", ...failure };
+      else settlement = { type: "nack", ...failure, delay_ms: error instanceof RetryJob ? error.delayMs : undefined };
       if (!(error instanceof RejectJob || error instanceof RetryJob)) errors.push(error);
     }
     finished.abort();

@@ -13,7 +13,7 @@ import {
   RetryJob,
   Taffrail,
 } from "../dist/client.js";
-import { adminAt, proxyTo, range, until } from "./support.mjs";
+import { adminAt, proxyTo, range, receiverFor, until } from "./support.mjs";
 
 const url = process.env.TAFFRAIL_URL;
 const admin = adminAt(url);
@@ -468,6 +468,167 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     proxy.cut();
     await put({ a: null, b: 3 });
     assert.deepEqual(await next(), { b: 3 });
+  });
+
+  it("writes to several topics once although the response is lost", async (test) => {
+    const [first, second] = [await setUp(test), await setUp(test)];
+    first.proxy.state = "lossy";
+    const results = await first.client.transaction([
+      { topic: first.topic, value: 1 },
+      { topic: second.topic, value: new Uint8Array([255]) },
+    ]);
+    assert.deepEqual(
+      results.map(({ topic }) => topic),
+      [first.topic, second.topic],
+    );
+    await until(async () => (await first.stored()).length > 0 && (await second.stored()).length > 0);
+    assert.deepEqual(
+      [await first.stored(), await second.stored(), first.retries.length > 0],
+      [[1], [{ base64: "/w==" }], true],
+    );
+  });
+
+  it("stores each record's results once although requests and responses are lost", async (test) => {
+    const { topic, connect, proxy, write, signal } = await setUp(test);
+    const output = await setUp(test);
+    await write([...range(6), "end"]);
+    const faults = new Map([
+      [1, () => (proxy.state = "lossy")],
+      [3, () => proxy.cut()],
+    ]);
+    const unconfirmed = [];
+    const subscription = connect().subscribe(topic, { group: topic, from: "earliest", signal });
+    for await (const { value } of subscription) {
+      if (value === 2) continue;
+      faults.get(value)?.();
+      faults.delete(value);
+      if ((await subscription.transaction([{ topic: output.topic, value }])) === null) unconfirmed.push(value);
+      else if (value === "end") break;
+    }
+    await until(async () => (await output.stored()).at(-1) === "end");
+    assert.deepEqual(await output.stored(), [0, 1, 3, 4, 5, "end"]);
+    assert.deepEqual(unconfirmed, [1, 3]);
+  });
+
+  it("does not commit past a rejected transaction unless the loop handles it", async (test) => {
+    const { topic, client, write, signal } = await setUp(test);
+    const output = await setUp(test);
+    await write(range(3));
+    const join = () => client.subscribe(topic, { group: topic, from: "earliest", signal });
+    const invalid = [{ topic: output.topic, partition: 9, value: "invalid" }];
+    const careless = join();
+    await assert.rejects(async () => {
+      for await (const _ of careless) await careless.transaction(invalid).catch(() => {});
+    }, NotFoundError);
+
+    const careful = join();
+    for await (const { value } of careful) {
+      await assert.rejects(careful.transaction(invalid), NotFoundError);
+      if (value === 1) await careful.commit();
+      else assert.ok(await careful.transaction([{ topic: output.topic, value }]));
+      await assert.rejects(careful.transaction([]), /already committed/);
+      if (value === 2) break;
+    }
+    await until(async () => (await output.stored()).length >= 2);
+    assert.deepEqual(await output.stored(), [0, 2]);
+  });
+
+  it("ends the loop at a transaction that is too large for a frame", async (test) => {
+    const { topic, write, signal } = await setUp(test);
+    await write([0]);
+    const subscription = direct.subscribe(topic, { group: topic, from: "earliest", signal });
+    await assert.rejects(async () => {
+      for await (const _ of subscription) await subscription.transaction([{ topic, value: "x".repeat(20_000_000) }]);
+    }, InvalidRequestError);
+  });
+
+  it("reads a key's latest value among concurrent transactions", async (test) => {
+    const { topic } = await setUp(test, { partitions: 2, configs: [{ name: "cleanup.policy", value: "compact" }] });
+    const other = await setUp(test);
+    const keys = ["a/b", "zoë 1", "7", "50%"];
+    await Promise.all(
+      keys.map(async (name) => {
+        for (const _ of range(10)) {
+          const value = ((await direct.get(topic, name)) ?? 0) + 1;
+          await direct.transaction([
+            { topic, key: name, value },
+            { topic: other.topic, value },
+          ]);
+        }
+      }),
+    );
+    assert.deepEqual(await Promise.all(keys.map((name) => direct.get(topic, name))), [10, 10, 10, 10]);
+    await assert.rejects(direct.get(`${topic}-missing`, "a"), NotFoundError);
+  });
+
+  it("gives a handler's error to the dead letter, and sends a job again", async (test) => {
+    const { topic, client, write, queue, signal } = await setUp(test);
+    await admin("PUT", `/topics/${topic}/queues/${topic}`, {
+      configs: { "share.delivery.count.limit": 2, "share.retry.backoff.ms": 0 },
+    });
+    const [good] = await write(["good", "bad"]);
+    const finished = [];
+    const handler = ({ value }) => {
+      if (value === "bad") throw new Error(`SMTP 451 ${"😀".repeat(400)}`);
+      finished.push(value);
+    };
+    void client.work(topic, topic, handler, { signal, onError: () => {} });
+    await until(async () => (await queue()).dead_lettered === 1 && (await queue()).accepted === 1);
+    const { waiting_records } = await admin("POST", `/topics/${topic}/queues/${topic}/redrive`, { only: [] });
+    assert.match(waiting_records[0].message, /limit: SMTP 451 (😀)+$/u);
+
+    const support = client.queue(topic, topic);
+    assert.equal((await support.status(good)).state, "finished");
+    assert.deepEqual(await support.resend(good), { resent: true });
+    await until(() => finished.length === 2);
+    await support.replay("1h");
+    await until(() => finished.length === 3);
+  });
+
+  it("manages targets with an API key, and one of them with a browser token", async (test) => {
+    const { topic, client, connect, write } = await setUp(test);
+    const receiver = await receiverFor(test);
+    await admin("PUT", `/topics/${topic}/webhooks/out`, { targets: true });
+    const webhook = client.webhook(topic, "out");
+    const others = range(120, 100).map((number) => `other-${number}`);
+    for (const name of others) await webhook.target(name).put({ url: `${receiver.url}/other` });
+    const keysOf = async (targets) => (await Array.fromAsync(targets)).map((target) => target.key);
+    assert.deepEqual(await keysOf(webhook.targets()), others);
+    assert.deepEqual(await keysOf(webhook.targets({ prefix: "other-11", after: "other-117" })), [
+      "other-118",
+      "other-119",
+    ]);
+
+    const name = "shop/zoë 50%+?";
+    const own = connect({ token: await admin("POST", "/tokens", { topic, key: name, webhook: "out" }) }).webhook(
+      topic,
+      "out",
+    );
+    const target = own.target(name);
+    const created = await target.put({ url: `${receiver.url}/zoe`, headers: { "X-Token": "t" }, rateLimit: 50 });
+    assert.deepEqual([created.key, created.header_names.length, created.rate_limit], [name, 1, 50]);
+    assert.notEqual((await target.rotate({ overlapMs: 0 })).secret, created.secret);
+    assert.deepEqual(await keysOf(own.targets()), [name]);
+    await assert.rejects(own.target(others[0]).get(), PermissionError);
+    assert.equal((await target.test()).status, 200);
+
+    const received = () => receiver.requests.filter(({ body }) => body.value === "tea").length;
+    const [record] = await write(["tea"], { key: name });
+    await until(async () => (await own.status(record)).state === "delivered");
+    assert.ok((await target.attempts()).some(({ offset }) => offset === record.offset));
+    await until(async () => (await own.resend(record)).resent);
+    await until(() => received() === 2);
+    await target.replay(new Date(Date.now() - 3_600_000));
+    await until(() => received() === 3);
+
+    receiver.status = 500;
+    const [poison] = await write(["poison"], { key: name });
+    await until(async () => (await target.get()).failing_record?.offset === poison.offset);
+    assert.deepEqual(await keysOf(webhook.targets({ state: "failing" })), [name]);
+    assert.deepEqual(await target.skip(poison), { skipped: true });
+    assert.equal((await target.resume()).key, name);
+    await target.delete();
+    await assert.rejects(target.get(), NotFoundError);
   });
 
   it("runs jobs concurrently, and retries or rejects those that fail", async (test) => {

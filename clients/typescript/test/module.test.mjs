@@ -66,6 +66,28 @@ it("rejects an option that it would ignore", async () => {
   );
   assert.throws(() => client.subscribe("t", { groupId: "g" }), /unknown option "groupId"/);
   assert.throws(() => client.table("t", { filter: "/a=1" }), /unknown option "filter"/);
+  await assert.rejects(client.transaction([{ topic: "t", value: 1 }], { offsets: {} }), /unknown option "offsets"/);
+  await assert.rejects(
+    client.subscribe("t").transaction([], { idempotencyKey: "k" }),
+    /unknown option "idempotencyKey"/,
+  );
+  const webhook = client.webhook("t", "w");
+  await assert.rejects(webhook.target("k").put({ rate_limit: 1 }), /unknown option "rate_limit": use .*rateLimit/);
+  await assert.rejects(webhook.target("k").rotate({ overlap: 1 }), /unknown option "overlap"/);
+  await assert.rejects(webhook.targets({ limit: 1 }).next(), /unknown option "limit"/);
+});
+
+it("rejects a key that a URL would resolve to another resource", async () => {
+  const client = new Taffrail("http://localhost:0", { timeoutMs: 0 });
+  for (const key of ["", ".", "..", null]) {
+    assert.throws(() => client.webhook("t", "w").target(key), /invalid name/);
+    await assert.rejects(client.get("t", key), /invalid name/);
+  }
+});
+
+it("rejects a member's transaction outside its loop", async () => {
+  const subscription = new Taffrail("http://localhost:0").subscribe("t", { group: "g" });
+  await assert.rejects(subscription.transaction([]), /nothing to commit/);
 });
 
 it("rejects a record that would be stored empty or as a tombstone", async () => {

@@ -1,7 +1,9 @@
 // Shared by the tests that need a cluster. TAFFRAIL_ADMIN is the user:password of a super user.
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { createServer as createHttpServer } from "node:http";
 import { connect, createServer } from "node:net";
+import { json } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 
 const WAIT_MS = 60_000;
@@ -9,10 +11,10 @@ const POLL_MS = 10;
 
 export const range = (count, from = 0) => Array.from({ length: count }, (_, index) => from + index);
 
-export async function until(condition) {
-  const deadlineMs = Date.now() + WAIT_MS;
+export async function until(condition, waitMs = WAIT_MS) {
+  const deadlineMs = Date.now() + waitMs;
   while (!(await condition())) {
-    assert.ok(Date.now() < deadlineMs, `still false after ${WAIT_MS} ms: ${condition}`);
+    assert.ok(Date.now() < deadlineMs, `still false after ${waitMs} ms: ${condition}`);
     await pause(POLL_MS);
   }
 }
@@ -29,6 +31,19 @@ export function adminAt(url) {
     assert.ok(response.ok, `${method} ${path}: ${text}`);
     return text && JSON.parse(text);
   };
+}
+
+/** A webhook's receiver, which responds with its `status`. */
+export async function receiverFor(test) {
+  const receiver = { status: 200, requests: [] };
+  const server = createHttpServer(async (request, response) => {
+    receiver.requests.push({ path: request.url, headers: request.headers, body: await json(request) });
+    response.writeHead(receiver.status).end();
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  test.after(() => server.close().closeAllConnections());
+  receiver.url = `http://127.0.0.1:${server.address().port}`;
+  return receiver;
 }
 
 /** A TCP proxy whose connections a test can break. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("smoke")
 class TypeScriptClientTest {
     private static final int SCRIPT_S_MAX = 240;
+    private static final String TARGETS = "taffrail.gateway.webhook-targets";
 
     @Test
     void theClientWorksAgainstASecuredNode(@TempDir Path data) throws Exception {
@@ -26,6 +27,7 @@ class TypeScriptClientTest {
                         "share.coordinator.state.topic.num.partitions", "1",
                         "group.consumer.min.heartbeat.interval.ms", "500",
                         "group.consumer.heartbeat.interval.ms", "500");
+        System.setProperty(TARGETS, "http://127.0.0.1:*");
         try (var node = SecuredNode.start(data, quickGroups, _ -> {})) {
             Program tests =
                     Program.runWithin(
@@ -39,6 +41,8 @@ class TypeScriptClientTest {
                                     .toString());
 
             assertThat(tests.exitCode()).as(tests.output()).isZero();
+        } finally {
+            System.clearProperty(TARGETS);
         }
     }
 }
