@@ -100,6 +100,27 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
   const fill = async (fields) => {
     for (const [label, text] of Object.entries(fields)) await dialog.getByLabel(new RegExp(`^${label}`)).fill(text);
   };
+  const ofWebhook = {
+    create: (name) => createTopic(name).then(() => api("PUT", webhook(name), { url: endpoint("first") })),
+    path: (name) => `/webhooks?topic=${name}&name=${name}`,
+    state: (name) => read(webhook(name), (each) => [each.url, each.secret_count]),
+    change: (name) => api("PUT", webhook(name), { url: endpoint("other") }),
+    remove: (name) => api("DELETE", webhook(name)),
+    isCached: true,
+  };
+  const target = (name) => `${webhook(name)}/targets/k`;
+  const withTargets = (name) => createTopic(name).then(() => api("PUT", webhook(name), { targets: true }));
+  const ofTarget = {
+    create: (name) => withTargets(name).then(() => api("PUT", target(name), { url: endpoint("first") })),
+    path: (name) => `${ofWebhook.path(name)}&key=k`,
+    state: (name) => read(target(name), (each) => [each.url, each.secret_count]),
+    change: (name) => api("PUT", target(name), { url: endpoint("other") }),
+    remove: (name) => api("DELETE", target(name)),
+    isCached: true,
+  };
+  const pressInTarget = (name) =>
+    page.getByRole("region", { name: "Selected target" }).getByRole("button", { name }).click();
+  const chooseForTarget = (name) => pressInTarget("Actions").then(() => page.getByRole("menuitem", { name }).click());
   const ofQueue = {
     // A queue whose only record is a dead letter.
     create: async (name) => {
@@ -373,6 +394,23 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
       state: (name) => read(webhook(name), (each) => each.url),
       change: (name) => api("PUT", webhook(name), { url: endpoint("other") }),
     },
+    "Change webhook": { ...ofWebhook, open: () => press("Change").then(() => fill({ URL: endpoint("typed") })) },
+    "Rotate webhook secret": { ...ofWebhook, open: () => chooseFromMenu(page, "Actions", "Rotate secret") },
+    "Delete webhook": { ...ofWebhook, open: () => chooseFromMenu(page, "Actions", "Delete webhook") },
+    "Create target": {
+      ...ofTarget,
+      create: withTargets,
+      path: ofWebhook.path,
+      open: () => press("Create target").then(() => fill({ Key: "k", URL: endpoint("typed") })),
+      remove: undefined,
+    },
+    "Change target": { ...ofTarget, open: () => pressInTarget("Change").then(() => fill({ URL: endpoint("typed") })) },
+    "Rotate target secret": {
+      ...ofTarget,
+      open: () => chooseForTarget("Rotate secret"),
+      change: (name) => api("POST", `${target(name)}/rotate`, {}),
+    },
+    "Delete target": { ...ofTarget, open: () => chooseForTarget("Delete target") },
     "Create endpoint": {
       ...ofInbound,
       create: createTopic,
@@ -386,6 +424,17 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
       open: () => press("Pause"),
       state: (name) => read(queue(name), ({ paused }) => paused),
       change: (name) => api("PUT", queue(name), { configs: { "share.paused": true } }),
+    },
+    "Change queue": {
+      ...ofQueue,
+      open: () => press("Change").then(() => fill({ "Rate limit": "5" })),
+      state: (name) => read(queue(name), (each) => each.rate_limit),
+      change: (name) => api("PUT", queue(name), { rate_limit: 7 }),
+    },
+    "Replay queue": {
+      ...ofQueue,
+      open: () => chooseFromMenu(page, "Actions", "Send again since …").then(() => fill({ Since: "1h" })),
+      state: (name) => read(queue(name), ({ ready }) => ready),
     },
     "Redrive queue": {
       ...ofQueue,

@@ -126,6 +126,16 @@ export const PAGES = {
     path: "/webhooks?topic=orders&name=shipping",
     act: (page) => page.getByRole("button", { name: "Send test" }).click(),
   },
+  targets: { path: "/webhooks?topic=orders&name=customers&key=customer-00003" },
+  queues: { path: "/queues?topic=orders&group=packers" },
+  delivery: {
+    path: "/webhooks?topic=orders&name=billing",
+    act: async (page) => {
+      await page.getByRole("button", { name: "Look up record" }).click();
+      await page.getByRole("dialog").getByLabel("Offset").fill("17");
+      await page.getByText("It was delivered.").waitFor();
+    },
+  },
   connectors: { path: "/connectors" },
   connector: {
     path: "/connectors?cluster=0&connector=orders-archive",

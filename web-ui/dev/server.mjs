@@ -17,6 +17,7 @@ import { search } from "./mock/search.mjs";
 import { sqlAnswer } from "./mock/sql.mjs";
 import * as views from "./mock/views.mjs";
 import { inbound } from "./mock/inbound.mjs";
+import { queues } from "./mock/queues.mjs";
 import { scheduled } from "./mock/scheduled.mjs";
 import { webhooks } from "./mock/webhooks.mjs";
 import { changed, topicNames } from "./mock/world.mjs";
@@ -125,7 +126,9 @@ const server = createServer(async (request, response) => {
   if (/^\/topics\/[^/]+\/inbound/.test(url.pathname))
     return reply(response, 200, inbound(url.pathname.split("/").slice(4)));
   if (/^\/topics\/[^/]+\/webhooks/.test(url.pathname))
-    return reply(response, 200, webhooks(url.pathname.split("/").slice(4)));
+    return reply(response, 200, webhooks(url.pathname.split("/").slice(4).map(decodeURIComponent), url.searchParams));
+  if (/^\/topics\/[^/]+\/queues/.test(url.pathname))
+    return reply(response, 200, queues(url.pathname.split("/").slice(4)));
   if (/^\/topics\/[^/]+\/scheduled$/.test(url.pathname)) return reply(response, 200, scheduled);
   if (url.searchParams.has("search"))
     return void search(decodeURIComponent(url.pathname.split("/")[2]), url.searchParams, response);

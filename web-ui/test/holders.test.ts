@@ -20,6 +20,6 @@ test("an amount that is not known yet is not shown as nothing", () => {
 });
 
 test("a new queue changes its topic only if that is selected", () => {
-  expect(createQueue("jobs", "workers", {}, false).body).toEqual({ configs: {} });
-  expect(createQueue("jobs", "workers", {}, true).body).toEqual({ configs: {}, keep_unread: true });
+  expect(createQueue("jobs", "workers", {}, {}, false).body).toEqual({ configs: {} });
+  expect(createQueue("jobs", "workers", {}, {}, true).body).toEqual({ configs: {}, keep_unread: true });
 });

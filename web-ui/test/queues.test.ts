@@ -3,11 +3,14 @@ import { asCurl } from "../src/api/admin";
 import { type Queue, redrive } from "../src/api/queues";
 import { upTo } from "../src/format/numbers";
 import { redriveSummary, stateOf } from "../src/pages/queues/queueState";
+import { selectionChange, typedSelection } from "../src/pages/queues/selection";
 
 const empty: Queue = {
   topic: "jobs",
   group: "a/b c",
   paused: false,
+  filter: [],
+  rate_limit: null,
   has_dead_letter_topic: false,
   problem: null,
   ready: 0,
@@ -63,4 +66,22 @@ test("a redrive reports the records that it could not queue", () => {
       deleted_records: [{ partition: 0, offset: 7 }],
     }),
   ).toMatch(/queued 1 record again.*No longer in the topic: 2.*0@7.*Postponed: 3.*unknown/);
+});
+
+test("only an edited filter or rate limit is sent, and an emptied one is removed", () => {
+  const before = { filter: ["/a=1", "/b=2"], rate_limit: 0.5 };
+  const shown = typedSelection(before);
+  expect(selectionChange(before, shown)).toEqual({});
+  expect(selectionChange(before, { ...shown, filter: "/a=1\n\n/c=3\n" })).toEqual({ filter: ["/a=1", "/c=3"] });
+  expect(selectionChange(before, { filter: "", rate: " " })).toEqual({ filter: [], rate_limit: 0 });
+});
+
+test("an invalid stored filter is replaced, even by none", () => {
+  const before = { filter: null, rate_limit: null };
+  expect(selectionChange(before, typedSelection(before))).toEqual({ filter: [] });
+});
+
+test("a rate that is not positive is not sent as no limit", () => {
+  for (const rate of ["0", "-1", "1,5", "fast", "Infinity"])
+    expect(selectionChange(empty, { filter: "", rate })).toBeNull();
 });

@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
-import { pending, resultOf, webhookSignal } from "../src/pages/webhooks/webhookState";
+import { targetPath } from "../src/api/targets";
+import { readHeaders } from "../src/pages/webhooks/headerLines";
+import { pending, resultOf, targetCounts, webhookSignal } from "../src/pages/webhooks/webhookState";
 
 const queue = { ready: 1, in_flight: 2, delayed: 3, blocked: 4, accepted: 50, dead_lettered: 60 };
 
@@ -14,4 +16,26 @@ test("an active webhook whose latest request failed is a warning", () => {
 test("an attempt shows its response, or why it has none", () => {
   expect(resultOf({ status: 400, error: null, response: "bad signature\n" })).toBe("400 bad signature");
   expect(resultOf({ status: null, error: "the connection failed", response: "" })).toBe("the connection failed");
+});
+
+test("unknown counts of targets are not shown as zero", () => {
+  expect(targetCounts({ target_counts: null })).toBe("unknown number of targets");
+  expect(targetCounts({ target_counts: { total: 9, failing: 2, disabled: 0 } })).toBe(
+    "9 targets: 2 failing, 0 disabled",
+  );
+});
+
+test("a target's key is one segment of its path", () => {
+  const key = " ../zoë 50%+?# ";
+  const segments = new URL(targetPath({ topic: "t", name: "w" }, key), "http://localhost").pathname.split("/");
+  expect(segments.slice(5).map(decodeURIComponent)).toEqual(["targets", key]);
+});
+
+test("a header's value keeps its colons, and an invalid line is not quoted", () => {
+  expect(readHeaders("Authorization: Basic a:b\r\n\nX-Shop:1").headers).toEqual({
+    Authorization: "Basic a:b",
+    "X-Shop": "1",
+  });
+  expect(readHeaders("A: 1\nBearer s3cret").problem).toBe("Line 2: expected Name: value");
+  expect(readHeaders("A: 1\na: 2").problem).toBe("Line 2: a is set twice");
 });

@@ -1,6 +1,7 @@
 // Work queues, through the public API (docs/reference/delivery.md).
 import type { Change } from "./change";
 import { getJson, send } from "./http";
+import type { Reader } from "./support";
 
 /** A count is null while a partition does not report it. */
 export interface QueueCounts {
@@ -15,7 +16,21 @@ export interface QueueCounts {
   oldest_age_ms: number | null;
 }
 
-export interface Queue extends QueueCounts {
+/** Which records a queue, webhook or target delivers, and how fast. */
+export interface Selection {
+  /** Null if the stored filter is invalid. */
+  filter: string[] | null;
+  /** In records per second; null for no limit. */
+  rate_limit: number | null;
+}
+
+/** An omitted field keeps its value. `[]` and 0 remove it. */
+export interface SelectionChange {
+  filter?: string[];
+  rate_limit?: number;
+}
+
+export interface Queue extends QueueCounts, Selection {
   topic: string;
   group: string;
   paused: boolean;
@@ -67,8 +82,10 @@ export const REDRIVE_MAX = 1_000;
 const pathOf = ({ topic, group }: Pick<Queue, "topic" | "group">): string =>
   `/topics/${encodeURIComponent(topic)}/queues/${encodeURIComponent(group)}`;
 
-export const readQueues = async (signal: AbortSignal): Promise<Queue[]> =>
-  (await getJson<{ queues: Queue[] }>("/topics/*/queues", signal)).queues;
+export const queueReader = (queue: Queue): Reader => ({ kind: "queue", name: queue.group, path: pathOf(queue) });
+
+export const readQueues = async (signal: AbortSignal, topic = "*"): Promise<Queue[]> =>
+  (await getJson<{ queues: Queue[] }>(`/topics/${encodeURIComponent(topic)}/queues`, signal)).queues;
 
 export const readQueue = (queue: Queue, signal: AbortSignal): Promise<QueueDetails> => getJson(pathOf(queue), signal);
 
@@ -76,12 +93,20 @@ export const readQueue = (queue: Queue, signal: AbortSignal): Promise<QueueDetai
 export const createQueue = (
   topic: string,
   group: string,
+  selection: SelectionChange,
   configs: Record<string, string>,
   keepsUnread: boolean,
 ): Change => ({
   method: "PUT",
   path: pathOf({ topic, group }),
-  body: { configs, ...(keepsUnread && { keep_unread: true }) },
+  body: { ...selection, configs, ...(keepsUnread && { keep_unread: true }) },
+  isPlanned: true,
+});
+
+export const changeQueue = (queue: Queue, body: SelectionChange): Change => ({
+  method: "PUT",
+  path: pathOf(queue),
+  body,
   isPlanned: true,
 });
 

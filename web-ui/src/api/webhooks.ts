@@ -1,6 +1,8 @@
 // Webhooks and their attempts (docs/guides/webhooks.md).
 import type { Change } from "./change";
 import { getJson, send } from "./http";
+import type { Selection, SelectionChange } from "./queues";
+import type { Reader } from "./support";
 
 export type WebhookState = "active" | "probing" | "paused" | "blocked" | "unknown";
 
@@ -14,10 +16,16 @@ export interface WebhookQueue {
   dead_lettered: number | null;
 }
 
-export interface Webhook {
+export interface Webhook extends Selection {
   topic: string;
   name: string;
-  url: string;
+  /** Null if it has a target for each key. */
+  url: string | null;
+  targets: boolean;
+  /** Null while they are unknown, and for a webhook with one URL. */
+  target_counts: { total: number; failing: number; disabled: number } | null;
+  header_names: string[];
+  body: "record" | "value";
   group: string;
   creator: string;
   concurrency: number;
@@ -48,38 +56,79 @@ export interface Attempt {
   response: string;
 }
 
+/** The fields that webhooks and targets share. An omitted one keeps its value. */
+export interface RequestFields extends SelectionChange {
+  url?: string;
+  headers?: Record<string, string>;
+}
+
+export interface WebhookFields extends RequestFields {
+  targets?: true;
+  body?: Webhook["body"];
+}
+
 export const WEBHOOKS_KEY = ["webhooks"];
+export const REFRESH_MS = 3_000;
 
-type Named = Pick<Webhook, "topic" | "name">;
+export type Named = Pick<Webhook, "topic" | "name">;
 
-const pathOf = ({ topic, name }: Named) => `/topics/${encodeURIComponent(topic)}/webhooks/${encodeURIComponent(name)}`;
+export const webhookPath = ({ topic, name }: Named): string =>
+  `/topics/${encodeURIComponent(topic)}/webhooks/${encodeURIComponent(name)}`;
 
-export const readWebhooks = async (signal: AbortSignal): Promise<Webhook[]> =>
-  (await getJson<{ webhooks: Webhook[] }>("/topics/*/webhooks", signal)).webhooks;
+export const webhookReader = (webhook: Named): Reader => ({
+  kind: "webhook",
+  name: webhook.name,
+  path: webhookPath(webhook),
+});
 
-export const readAttempts = async (webhook: Named, signal: AbortSignal): Promise<Attempt[]> =>
-  (await getJson<{ attempts: Attempt[] }>(`${pathOf(webhook)}/attempts`, signal)).attempts;
+export const readWebhooks = async (signal: AbortSignal, topic = "*"): Promise<Webhook[]> =>
+  (await getJson<{ webhooks: Webhook[] }>(`/topics/${encodeURIComponent(topic)}/webhooks`, signal)).webhooks;
 
-/** The only response that contains the signing secret. */
-export type CreatedWebhook = Webhook & { secret: string };
+/** The only response that contains the signing secret. With targets, each has its own instead. */
+export type CreatedWebhook = Webhook & { secret?: string };
 
 /** The same request changes an existing webhook. Its plan tells the two apart. */
 export const createWebhook = (
   webhook: Named,
-  url: string,
+  fields: WebhookFields,
   configs: Record<string, string>,
   keepsUnread: boolean,
 ): Change => ({
   method: "PUT",
-  path: pathOf(webhook),
-  body: { url, configs, ...(keepsUnread && { keep_unread: true }) },
+  path: webhookPath(webhook),
+  body: { ...fields, configs, ...(keepsUnread && { keep_unread: true }) },
   isPlanned: true,
 });
 
-export const testWebhook = (webhook: Named): Promise<Attempt> => send<Attempt>("POST", `${pathOf(webhook)}/test`);
+export const changeWebhook = (webhook: Named, body: WebhookFields): Change => ({
+  method: "PUT",
+  path: webhookPath(webhook),
+  body,
+  isPlanned: true,
+});
+
+export const deleteWebhook = (webhook: Named): Change => ({
+  method: "DELETE",
+  path: webhookPath(webhook),
+  isPlanned: true,
+});
+
+// The following requests take the path of a webhook or of a target.
+
+export const readAttempts = async (path: string, signal: AbortSignal): Promise<Attempt[]> =>
+  (await getJson<{ attempts: Attempt[] }>(`${path}/attempts`, signal)).attempts;
+
+export const sendTest = (path: string): Promise<Attempt> => send<Attempt>("POST", `${path}/test`);
+
+export const rotateSigningSecret = (path: string, overlapMs: number): Change => ({
+  method: "POST",
+  path: `${path}/rotate`,
+  body: { overlap_ms: overlapMs },
+  isPlanned: true,
+});
 
 /** Moves a record to the dead letters. */
-export const skipRecord = (webhook: Named, { partition, offset }: FailingRecord): Change => ({
+export const skipRecord = (path: string, { partition, offset }: FailingRecord): Change => ({
   method: "POST",
-  path: `${pathOf(webhook)}/skip?partition=${partition}&offset=${offset}`,
+  path: `${path}/skip?partition=${partition}&offset=${offset}`,
 });

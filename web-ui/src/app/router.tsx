@@ -289,7 +289,7 @@ const inbound = createRoute({
 const webhooks = createRoute({
   getParentRoute: () => root,
   path: "/webhooks",
-  validateSearch: (search: Record<string, unknown>) => chosen(texts(search, "topic", "name")),
+  validateSearch: (search: Record<string, unknown>) => chosen(texts(search, "topic", "name", "key")),
   component: lazyRouteComponent(() => import("../pages/webhooks/Webhooks"), "Webhooks"),
 });
 

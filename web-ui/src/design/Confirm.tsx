@@ -30,7 +30,7 @@ interface ConfirmProps<P extends Planned> {
   /** False until the user has typed a required confirmation. */
   isConfirmed?: boolean;
   /** The equivalent `taffrail` command, if there is one. */
-  command?: FromPlan<P, ShellCommand>;
+  command?: FromPlan<P, ShellCommand> | undefined;
   /** The fields and explanations. What the request will change comes from its plan. */
   children?: FromPlan<P, ReactNode>;
   action: FromPlan<P, string>;
@@ -40,9 +40,6 @@ interface ConfirmProps<P extends Planned> {
   isSecret?: boolean;
   onDone?: (response: unknown) => void;
 }
-
-/** In a long dialog, the error of a request would be below the visible part. */
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: "nearest" });
 
 /** The dry run of a request. It is repeated only when the request changes or the user refreshes it. */
 function usePlan<P extends Planned>(change: Change | null) {
@@ -116,8 +113,26 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
     <Dialog
       title={title}
       open
+      isKept
       onClose={onClose}
       wide={wide}
+      notice={
+        problem !== null && (
+          <>
+            <ProblemNote problem={problem} />
+            {isOutdated && (
+              <Button
+                onClick={() => {
+                  reset();
+                  refresh();
+                }}
+              >
+                Check again
+              </Button>
+            )}
+          </>
+        )
+      }
       footer={
         <>
           <Button onClick={onClose}>Cancel</Button>
@@ -136,23 +151,6 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
       {from(children)}
       {plan?.effects !== undefined && <Effects effects={plan.effects} />}
       {change?.isPlanned === true && plan === undefined && problem === null && <Loading rows={3} />}
-      {problem !== null && (
-        <div ref={problem === sending.problem ? reveal : undefined}>
-          <ProblemNote problem={problem} />
-        </div>
-      )}
-      {isOutdated && (
-        <p>
-          <Button
-            onClick={() => {
-              reset();
-              refresh();
-            }}
-          >
-            Check again
-          </Button>
-        </p>
-      )}
       {shown !== null && isConfirmed && !isSecret && (
         <details className={styles.typed}>
           <summary>Command line</summary>

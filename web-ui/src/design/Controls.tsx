@@ -109,6 +109,31 @@ export function Field({ label, hint, children }: { label: string; hint?: ReactNo
   );
 }
 
+export function TextField(props: {
+  label: string;
+  hint?: string;
+  placeholder?: string;
+  value: string;
+  onChange: (text: string) => void;
+  isSecret?: boolean;
+  isInvalid?: boolean;
+}) {
+  const { label, hint, placeholder, value, onChange, isSecret = false, isInvalid = false } = props;
+  return (
+    <Field label={label} hint={hint}>
+      <input
+        type={isSecret ? "password" : "text"}
+        value={value}
+        placeholder={placeholder}
+        aria-invalid={isInvalid}
+        onChange={(event) => onChange(event.target.value)}
+        spellCheck={false}
+        autoComplete={isSecret ? "new-password" : "off"}
+      />
+    </Field>
+  );
+}
+
 const COPIED_MS = 1_200;
 
 /**

@@ -5,15 +5,19 @@ import styles from "./Dialog.module.css";
 
 /**
  * @param isRead whether it is mostly text, in which case focus starts at the top instead of at the first control
+ * @param isKept whether it stays open after a click beside it, which would discard typed text or a secret
  */
 export function Dialog(props: {
   title: string;
   open: boolean;
   onClose: () => void;
   children: ReactNode;
+  /** Stays in view while the content scrolls. */
+  notice?: ReactNode;
   footer?: ReactNode;
   wide?: boolean;
   isRead?: boolean;
+  isKept?: boolean;
 }) {
   const opener = useRef<Element | null>(null);
   const onOpenAutoFocus = (event: Event) => {
@@ -35,9 +39,11 @@ export function Dialog(props: {
           aria-describedby={undefined}
           onOpenAutoFocus={onOpenAutoFocus}
           onCloseAutoFocus={onCloseAutoFocus}
+          onInteractOutside={(event) => props.isKept === true && event.preventDefault()}
         >
           <Radix.Title className={styles.title}>{props.title}</Radix.Title>
           <div className={styles.body}>{props.children}</div>
+          {props.notice && <div className={styles.notice}>{props.notice}</div>}
           {props.footer !== undefined && <div className={styles.footer}>{props.footer}</div>}
         </Radix.Content>
       </Radix.Portal>

@@ -11,7 +11,7 @@ export const shellWord = (text: string): string =>
 export const shellCommand = (...words: string[]): ShellCommand => words.map(shellWord).join(" ") as ShellCommand;
 
 /** `true` is a flag, and an array repeats the option. `false` and null omit it. */
-type Options = Record<string, string | number | boolean | null | string[]>;
+export type Options = Record<string, string | number | boolean | null | string[]>;
 
 /**
  * A `taffrail` command for this cluster, regardless of the shell's default cluster. Arguments and values that start

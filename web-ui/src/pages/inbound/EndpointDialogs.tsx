@@ -2,49 +2,18 @@ import { useState } from "react";
 import { createEndpoint, type InboundEndpoint, rotateSecret } from "../../api/inbound";
 import { alreadyExists } from "../../api/plan";
 import { Confirm } from "../../design/Confirm";
-import { Button, Code, Field, Select } from "../../design/Controls";
+import { Button, Code, Field, Select, TextField } from "../../design/Controls";
 import { Dialog } from "../../design/Dialog";
 import { Status } from "../../design/Status";
 import { taffrail } from "../../format/shell";
 import { readSettings, settingPairs } from "../topics/settingLines";
 import { TopicField } from "../topics/TopicField";
+import { OVERLAPS } from "./overlaps";
 import { hasSecretUrl, issuesSecret, senderName, SENDERS } from "./senders";
-
-const OVERLAPS = [
-  { value: "86400000", name: "For 24 hours" },
-  { value: "3600000", name: "For one hour" },
-  { value: "0", name: "Revoke it now" },
-];
 
 interface DialogProps {
   onClose: () => void;
   onDone: (endpoint: InboundEndpoint) => void;
-}
-
-function TextField({
-  label,
-  hint,
-  value,
-  onChange,
-  isSecret = false,
-}: {
-  label: string;
-  hint: string;
-  value: string;
-  onChange: (text: string) => void;
-  isSecret?: boolean;
-}) {
-  return (
-    <Field label={label} hint={hint}>
-      <input
-        type={isSecret ? "password" : "text"}
-        value={value}
-        onChange={(event) => onChange(event.target.value)}
-        spellCheck={false}
-        autoComplete={isSecret ? "new-password" : "off"}
-      />
-    </Field>
-  );
 }
 
 export function CreateEndpoint({ onClose, onDone }: DialogProps) {

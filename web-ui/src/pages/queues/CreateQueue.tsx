@@ -6,7 +6,9 @@ import { Field } from "../../design/Controls";
 import { taffrail } from "../../format/shell";
 import { settingPairs } from "../topics/settingLines";
 import { TopicField } from "../topics/TopicField";
+import { selectionOptions } from "./selection";
 import { useQueueSettings } from "./useQueueSettings";
+import { useSelection } from "./useSelection";
 
 export function CreateQueue({
   onClose,
@@ -22,18 +24,24 @@ export function CreateQueue({
     "share.ordering=key",
     "They apply to all queues of the group.",
   );
+  const selection = useSelection();
   return (
     <Confirm
       title="Create a queue"
       onClose={onClose}
       action="Create queue"
-      change={topic !== "" && group !== "" && configs !== null ? createQueue(topic, group, configs, keepsUnread) : null}
+      change={
+        topic !== "" && group !== "" && configs !== null && selection.change !== null
+          ? createQueue(topic, group, selection.change, configs, keepsUnread)
+          : null
+      }
       mismatch={({ targets: [queue] }) =>
         queue?.exists === true
           ? alreadyExists(`Group ${group} already has a queue on ${topic}. Use another group.`)
           : null
       }
       command={taffrail("queue create", [topic, group], {
+        ...selectionOptions(selection.change),
         "-c": settingPairs(configs ?? {}),
         "--keep-unread": keepsUnread,
       })}
@@ -48,6 +56,7 @@ export function CreateQueue({
           autoComplete="off"
         />
       </Field>
+      {selection.fields}
       {fields}
     </Confirm>
   );

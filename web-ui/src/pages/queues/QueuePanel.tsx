@@ -6,6 +6,7 @@ import {
   type Dismissed,
   type Queue,
   type QueuePartition,
+  queueReader,
   QUEUES_KEY,
   readQueue,
   redrive,
@@ -15,15 +16,21 @@ import {
 } from "../../api/queues";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
+import { Menu } from "../../design/Menu";
 import { Fact, Facts, Notice, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
+import { Selected } from "../../design/Selected";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { grouped } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
+import { LookUpRecord } from "../support/LookUpRecord";
+import { ReplaySince } from "../support/ReplaySince";
+import { ChangeQueue } from "./ChangeQueue";
 import { COUNT_COLUMNS, DEAD_LETTERED } from "./countColumns";
 import { DeadLetterList } from "./DeadLetterList";
 import { dismissalSummary, isDiscarding, redriveSummary } from "./queueState";
+import { SelectionFacts } from "./SelectionFacts";
 
 export const REFRESH_MS = 3_000;
 
@@ -62,7 +69,9 @@ export function QueuePanel({ queue }: { queue: Queue }) {
     refetchInterval: REFRESH_MS,
   });
   // The action is fixed when its dialog opens, even if somebody else pauses the queue meanwhile.
-  const [action, setAction] = useState<"Pause" | "Resume" | "Redrive" | "Dismiss" | "List" | null>(null);
+  const [action, setAction] = useState<
+    "Pause" | "Resume" | "Redrive" | "Dismiss" | "List" | "Change" | "LookUp" | "Replay" | null
+  >(null);
   const [summary, setSummary] = useState<string | null>(null);
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={4} />;
 
@@ -71,15 +80,18 @@ export function QueuePanel({ queue }: { queue: Queue }) {
   const close = () => setAction(null);
   const refresh = () => void cache.invalidateQueries({ queryKey: QUEUES_KEY });
   return (
-    <>
+    <Selected label="Selected queue">
       <Panel
         title={`${group} on ${topic}`}
         actions={
           <>
             <Button onClick={() => setAction(paused ? "Resume" : "Pause")}>{paused ? "Resume" : "Pause"}</Button>
+            <Button onClick={() => setAction("Change")}>Change</Button>
+            <Button onClick={() => setAction("LookUp")}>Look up record</Button>
             <Button onClick={() => setAction("List")}>Dead letters</Button>
             <Button onClick={() => setAction("Redrive")}>Redrive</Button>
             <Button onClick={() => setAction("Dismiss")}>Dismiss</Button>
+            <Menu label="Actions" items={[{ name: "Send again since …", onSelect: () => setAction("Replay") }]} />
           </>
         }
       >
@@ -91,6 +103,7 @@ export function QueuePanel({ queue }: { queue: Queue }) {
           </Notice>
         )}
         <Facts>
+          <SelectionFacts of={found.data} />
           <Fact name="Dead-letter topic">
             {deadLetterTopic === undefined && "no permission to read the settings"}
             {deadLetterTopic === "" && "none: failed records are discarded"}
@@ -132,6 +145,18 @@ export function QueuePanel({ queue }: { queue: Queue }) {
           </p>
         </Confirm>
       )}
+      {action === "Change" && <ChangeQueue queue={found.data} onClose={close} onDone={refresh} />}
+      {action === "LookUp" && <LookUpRecord reader={queueReader(queue)} onClose={close} />}
+      {action === "Replay" && (
+        <ReplaySince
+          of={queueReader(queue)}
+          onClose={close}
+          onDone={(words) => {
+            setSummary(words);
+            refresh();
+          }}
+        />
+      )}
       {action === "List" && <DeadLetterList queue={queue} onClose={close} />}
       {action === "Dismiss" && (
         <Confirm
@@ -163,6 +188,6 @@ export function QueuePanel({ queue }: { queue: Queue }) {
           <p>Reads up to {grouped(REDRIVE_MAX)} dead letters, and delivers their records again to this group only.</p>
         </Confirm>
       )}
-    </>
+    </Selected>
   );
 }

@@ -21,11 +21,11 @@ const COLUMNS: Column<Queue>[] = [
   {
     key: "group",
     title: "Group",
-    width: "minmax(180px, 2fr)",
+    width: "minmax(150px, 2fr)",
     narrowWidth: "92px",
     cell: (row) => <b title={row.group}>{row.group}</b>,
   },
-  { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", cell: (row) => row.topic },
+  { key: "topic", title: "Topic", width: "minmax(110px, 1fr)", cell: (row) => row.topic },
   {
     key: "state",
     title: "State",
@@ -37,7 +37,7 @@ const COLUMNS: Column<Queue>[] = [
     key: "letters",
     title: "Dead letters",
     hint: "dead letters that have not been resent; open them for the exact number",
-    width: "104px",
+    width: "90px",
     narrowWidth: "76px",
     numeric: true,
     wraps: true,
@@ -80,7 +80,7 @@ export function Queues() {
             count={queues.length}
             rowAt={(index) => queues[index]}
             keyAt={(index) => (queues[index] === undefined ? index : keyOf(queues[index]))}
-            onRow={({ topic, group }) => void navigate({ search: { topic, group } })}
+            onRow={({ topic, group }) => void navigate({ search: { topic, group }, resetScroll: false })}
             isMarked={(row) => row === chosen}
             empty={
               <NoneVisible things="queues" title="No queues yet">
@@ -97,7 +97,7 @@ export function Queues() {
           onClose={() => setCreating(false)}
           onDone={(topic, group) => {
             void found.refetch();
-            void navigate({ search: { topic, group } });
+            void navigate({ search: { topic, group }, resetScroll: false });
           }}
         />
       )}

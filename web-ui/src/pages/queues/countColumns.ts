@@ -7,7 +7,7 @@ const count = (key: keyof QueueCounts, title: string, hint: string): Column<Queu
   key,
   title,
   hint,
-  width: "104px",
+  width: "76px",
   numeric: true,
   cell: (row) => grouped(row[key]),
 });
@@ -31,14 +31,17 @@ export const COUNT_COLUMNS: Column<QueueCounts>[] = [
     key: "age",
     title: "Oldest",
     hint: "age of the oldest unfinished record",
-    width: "84px",
+    width: "76px",
     numeric: true,
     cell: (row) => duration(row.oldest_age_ms),
   },
 ];
 
-export const DEAD_LETTERED = count(
-  "dead_lettered",
-  "Dead-lettered",
-  "records written to the dead-letter topic, including those redriven since",
-);
+export const DEAD_LETTERED: Column<QueueCounts> = {
+  ...count(
+    "dead_lettered",
+    "Dead-lettered",
+    "records written to the dead-letter topic, including those redriven since",
+  ),
+  width: "104px",
+};

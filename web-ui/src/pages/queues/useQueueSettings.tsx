@@ -16,11 +16,13 @@ const STARTS = [
  * The fields for the group settings of a new queue or webhook. Defaults are omitted, because any setting requires
  * ALTER_CONFIGS on the group.
  *
+ * @param hasStart false if the start cannot be chosen
  * @returns `configs` is null while a line is invalid
  */
 export function useQueueSettings(
   example: string,
   hint: string,
+  hasStart = true,
 ): { configs: Record<string, string> | null; keepsUnread: boolean; fields: ReactNode } {
   const [start, setStart] = useState("earliest");
   const [retention, setRetention] = useState("expire");
@@ -28,13 +30,17 @@ export function useQueueSettings(
   const { settings, problem } = readSettings(lines);
   return {
     configs:
-      problem === null ? { ...(start === "earliest" ? {} : { "share.auto.offset.reset": start }), ...settings } : null,
+      problem === null
+        ? { ...(start === "earliest" || !hasStart ? {} : { "share.auto.offset.reset": start }), ...settings }
+        : null,
     keepsUnread: retention === "keep",
     fields: (
       <>
-        <Field label="Start at">
-          <Select label="Start at" value={start} options={STARTS} onChange={setStart} />
-        </Field>
+        {hasStart && (
+          <Field label="Start at">
+            <Select label="Start at" value={start} options={STARTS} onChange={setStart} />
+          </Field>
+        )}
         <Field
           label="Unread records"
           hint="The second choice requires permission to alter the topic. Its retention.max.ms limits the time"

@@ -9,6 +9,8 @@ const ProduceDialog = lazy(() =>
   import("../playground/ProduceDialog").then((module) => ({ default: module.ProduceDialog })),
 );
 
+const Deliveries = lazy(() => import("../support/Deliveries").then((module) => ({ default: module.Deliveries })));
+
 /** The URL of a record, with its display formats. */
 export function linkOf(topic: string, { partition, offset }: Place, formats: Formats): string {
   const search = new URLSearchParams(Object.entries(formats).filter(([, format]) => format !== undefined)).toString();
@@ -28,6 +30,7 @@ export function RecordActions({
   formats: Formats;
 }) {
   const [isProducing, setProducing] = useState(false);
+  const [showsDeliveries, setShowsDeliveries] = useState(false);
   const { mirror } = useTopic();
   return (
     <>
@@ -37,7 +40,9 @@ export function RecordActions({
       {record !== undefined && mirror == null && !topic.startsWith("__") && (
         <Button onClick={() => setProducing(true)}>Produce again</Button>
       )}
+      {record !== undefined && <Button onClick={() => setShowsDeliveries(true)}>Deliveries</Button>}
       <Suspense fallback={null}>
+        {showsDeliveries && <Deliveries topic={topic} place={place} onClose={() => setShowsDeliveries(false)} />}
         {isProducing && <ProduceDialog topic={topic} again={record} onClose={() => setProducing(false)} />}
       </Suspense>
     </>

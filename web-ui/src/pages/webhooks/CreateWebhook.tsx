@@ -2,20 +2,28 @@ import { useState } from "react";
 import { alreadyExists } from "../../api/plan";
 import { type CreatedWebhook, createWebhook } from "../../api/webhooks";
 import { Confirm } from "../../design/Confirm";
-import { Button, Code, Field } from "../../design/Controls";
-import { Dialog } from "../../design/Dialog";
-import { taffrail } from "../../format/shell";
+import { Field, Select, TextField } from "../../design/Controls";
 import { useQueueSettings } from "../queues/useQueueSettings";
 import { settingPairs } from "../topics/settingLines";
 import { TopicField } from "../topics/TopicField";
+import { useWebhookFields } from "./useWebhookFields";
+import { webhookCommand } from "./webhookCommand";
+
+const RECEIVERS = [
+  { value: "url", name: "One URL" },
+  { value: "targets", name: "A target for each key" },
+];
 
 export function CreateWebhook({ onClose, onDone }: { onClose: () => void; onDone: (webhook: CreatedWebhook) => void }) {
   const [topic, setTopic] = useState("");
   const [name, setName] = useState("");
-  const [url, setUrl] = useState("");
+  const [receiver, setReceiver] = useState("url");
+  const hasTargets = receiver === "targets";
+  const definition = useWebhookFields(hasTargets);
   const { configs, keepsUnread, fields } = useQueueSettings(
     "share.delivery.count.limit=5",
     "They apply to the webhook's queue.",
+    !hasTargets,
   );
   return (
     <Confirm
@@ -23,8 +31,8 @@ export function CreateWebhook({ onClose, onDone }: { onClose: () => void; onDone
       onClose={onClose}
       action="Create webhook"
       change={
-        topic !== "" && name !== "" && url !== "" && configs !== null
-          ? createWebhook({ topic, name }, url, configs, keepsUnread)
+        topic !== "" && name !== "" && definition.change !== null && configs !== null
+          ? createWebhook({ topic, name }, definition.change, configs, keepsUnread)
           : null
       }
       mismatch={({ targets: [webhook] }) =>
@@ -32,57 +40,30 @@ export function CreateWebhook({ onClose, onDone }: { onClose: () => void; onDone
           ? null
           : alreadyExists(`Topic ${topic} already has a webhook named ${name}. Use another name.`)
       }
-      command={taffrail("webhook set", [topic, name, url], {
+      isSecret={definition.change?.headers !== undefined}
+      command={webhookCommand({ topic, name }, definition.change, {
         "-c": settingPairs(configs ?? {}),
         "--keep-unread": keepsUnread,
       })}
       onDone={(webhook) => onDone(webhook as CreatedWebhook)}
     >
       <TopicField hint="Each of its records is sent with a signed POST request" value={topic} onChange={setTopic} />
-      <Field label="Name" hint="Up to 64 letters, digits, dots, hyphens and underscores">
-        <input
-          value={name}
-          onChange={(event) => setName(event.target.value.trim())}
-          spellCheck={false}
-          autoComplete="off"
-        />
+      <TextField
+        label="Name"
+        hint="Up to 64 letters, digits, dots, hyphens and underscores"
+        value={name}
+        onChange={(text) => setName(text.trim())}
+      />
+      <Field
+        label="Send to"
+        hint={
+          hasTargets ? "It starts with the next new record. Add its targets afterwards" : "This cannot be changed later"
+        }
+      >
+        <Select label="Send to" value={receiver} options={RECEIVERS} onChange={setReceiver} />
       </Field>
-      <Field label="URL" hint="The gateways must allow it in taffrail.gateway.webhook-targets">
-        <input
-          inputMode="url"
-          value={url}
-          placeholder="https://example.com/orders"
-          onChange={(event) => setUrl(event.target.value.trim())}
-          spellCheck={false}
-          autoComplete="off"
-        />
-      </Field>
+      {definition.fields}
       {fields}
     </Confirm>
-  );
-}
-
-export function SigningSecret({
-  webhook: { topic, name, secret },
-  onClose,
-}: {
-  webhook: CreatedWebhook;
-  onClose: () => void;
-}) {
-  return (
-    <Dialog
-      title={`Signing secret of ${name}`}
-      open
-      onClose={onClose}
-      footer={<Button onClick={onClose}>Close</Button>}
-    >
-      <p>
-        Copy the secret now. It cannot be shown again. Your endpoint uses it to verify the signature of each request.
-      </p>
-      <Code text={secret} label="Signing secret" />
-      <p className="soft">
-        To replace it, run <code>{taffrail("webhook rotate", [topic, name])}</code>
-      </p>
-    </Dialog>
   );
 }

@@ -1,80 +1,73 @@
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAction } from "../../api/useAction";
-import {
-  type Attempt,
-  type FailingRecord,
-  readAttempts,
-  skipRecord,
-  testWebhook,
-  type Webhook,
-} from "../../api/webhooks";
+import { deleteWebhook, type Webhook, webhookReader } from "../../api/webhooks";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
-import { Empty, Fact, Facts, Panel, ProblemNote } from "../../design/Panel";
-import { failureOf, Pending } from "../../design/Pending";
+import { Menu } from "../../design/Menu";
+import { Fact, Facts, Panel } from "../../design/Panel";
+import { Selected } from "../../design/Selected";
 import { Status } from "../../design/Status";
-import { type Column, Table } from "../../design/Table";
 import { taffrail } from "../../format/shell";
-import { clockMs, dateTime, milliseconds } from "../../format/times";
 import { DeadLetterList } from "../queues/DeadLetterList";
+import { SelectionFacts } from "../queues/SelectionFacts";
+import { LookUpRecord } from "../support/LookUpRecord";
+import { ReplaySince } from "../support/ReplaySince";
+import { Attempts } from "./Attempts";
+import { ChangeWebhook } from "./ChangeWebhook";
+import { FailingRecordNote } from "./FailingRecordNote";
+import { RotateSecret, SigningSecret } from "./SigningSecret";
+import { TargetList } from "./TargetList";
+import { useRefresh } from "./useRefresh";
+import { useTest } from "./useTest";
 import styles from "./Webhooks.module.css";
-import { attemptSignal, resultOf, webhookSignal } from "./webhookState";
+import { BODIES, targetCounts, webhookSignal } from "./webhookState";
 
-const REFRESH_MS = 3_000;
-
-const COLUMNS: Column<Attempt>[] = [
-  {
-    key: "time",
-    title: "Time",
-    width: "120px",
-    cell: (row) => <span title={dateTime(Date.parse(row.time))}>{clockMs(Date.parse(row.time))}</span>,
-  },
-  { key: "partition", title: "Partition", width: "80px", numeric: true, cell: (row) => row.partition },
-  { key: "offset", title: "Offset", width: "100px", numeric: true, cell: (row) => row.offset ?? "test" },
-  {
-    key: "outcome",
-    title: "Outcome",
-    width: "130px",
-    cell: (row) => <Status signal={attemptSignal(row)}>{row.outcome}</Status>,
-  },
-  { key: "duration", title: "Duration", width: "90px", numeric: true, cell: (row) => milliseconds(row.duration_ms) },
-  {
-    key: "result",
-    title: "Response",
-    width: "minmax(240px, 1fr)",
-    cell: (row) => <span title={resultOf(row)}>{resultOf(row)}</span>,
-  },
-];
-
-/** One webhook, with a test button and its recent attempts. */
+/** One webhook with its actions, and its recent attempts or its targets. */
 export function WebhookPanel({ webhook }: { webhook: Webhook }) {
-  const found = useQuery({
-    queryKey: ["webhooks", webhook.group],
-    queryFn: ({ signal }) => readAttempts(webhook, signal),
-    refetchInterval: REFRESH_MS,
-  });
-  const test = useAction(() => testWebhook(webhook).finally(() => void found.refetch()));
-  const [isListing, setListing] = useState(false);
-  // The dialog keeps its record when another one starts to fail.
-  const [skipped, setSkipped] = useState<FailingRecord | null>(null);
-  const failing = webhook.failing_record;
-  const attempts = found.data;
+  const { topic, name, targets: hasTargets } = webhook;
+  const reader = webhookReader(webhook);
+  const refresh = useRefresh();
+  const test = useTest(reader.path);
+  const [action, setAction] = useState<"change" | "list" | "lookUp" | "replay" | "rotate" | "delete" | null>(null);
+  const [secret, setSecret] = useState<string | null>(null);
+  const [summary, setSummary] = useState<string | null>(null);
+  const close = () => setAction(null);
+  const report = (words: string) => {
+    setSummary(words);
+    refresh();
+  };
   return (
-    <>
+    <Selected label="Selected webhook">
       <Panel
-        title={webhook.name}
+        title={name}
         actions={
           <>
-            <Button onClick={() => setListing(true)}>Dead letters</Button>
-            <Button disabled={test.isRunning} onClick={() => test.run()}>
-              {test.isRunning ? "Sending …" : "Send test"}
-            </Button>
+            <Button onClick={() => setAction("change")}>Change</Button>
+            <Button onClick={() => setAction("lookUp")}>Look up record</Button>
+            <Button onClick={() => setAction("list")}>Dead letters</Button>
+            {!hasTargets && test.button}
+            <Menu
+              label="Actions"
+              items={[
+                { name: "Send again since …", onSelect: () => setAction("replay") },
+                !hasTargets && { name: "Rotate secret", onSelect: () => setAction("rotate") },
+                { name: "Delete webhook", isDanger: true, onSelect: () => setAction("delete") },
+              ]}
+            />
           </>
         }
       >
         <div className={styles.details}>
           <Facts>
+            {hasTargets ? (
+              <Fact name="Targets">{targetCounts(webhook)}</Fact>
+            ) : (
+              <>
+                <Fact name="URL">{webhook.url}</Fact>
+                <Fact name="Headers">{webhook.header_names.join(", ") || "none"}</Fact>
+              </>
+            )}
+            <Fact name="Body">{BODIES[webhook.body]}</Fact>
+            <SelectionFacts of={webhook} />
             <Fact name="Group">{webhook.group}</Fact>
             <Fact name="Creator">{webhook.creator}</Fact>
             <Fact name="Concurrency">{webhook.concurrency}</Fact>
@@ -82,50 +75,40 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
           </Facts>
           {webhook.problem !== null && <Status signal={webhookSignal(webhook)}>{webhook.problem}</Status>}
           {webhook.warning != null && <Status signal="warn">{webhook.warning}</Status>}
-          {failing != null && (
-            <p>
-              Offset {failing.offset} of partition {failing.partition} has failed since{" "}
-              {dateTime(Date.parse(failing.since))}. <Button onClick={() => setSkipped(failing)}>Skip record</Button>
-            </p>
-          )}
-          {test.problem !== null && <ProblemNote problem={test.problem} />}
-          {test.result !== undefined && (
-            <output>
-              <Status signal={attemptSignal(test.result)}>Test request: {resultOf(test.result)}</Status>
-            </output>
-          )}
+          <FailingRecordNote
+            path={reader.path}
+            record={webhook.failing_record}
+            commandFor={({ partition, offset }) =>
+              taffrail("webhook skip", [topic, name, String(partition), String(offset)])
+            }
+            onDone={report}
+          />
+          {test.result}
+          {summary !== null && <output>{summary}</output>}
         </div>
       </Panel>
-      {skipped !== null && (
+      {hasTargets ? <TargetList webhook={webhook} /> : <Attempts of={reader} kept={50} />}
+      {action === "change" && (
+        <ChangeWebhook webhook={webhook} onClose={close} onDone={() => report("The webhook was saved.")} />
+      )}
+      {action === "list" && <DeadLetterList queue={webhook} onClose={close} />}
+      {action === "lookUp" && <LookUpRecord reader={reader} onClose={close} />}
+      {action === "replay" && <ReplaySince of={reader} onClose={close} onDone={report} />}
+      {action === "rotate" && <RotateSecret of={reader} onClose={close} onDone={setSecret} />}
+      {action === "delete" && (
         <Confirm
-          title={`Skip offset ${skipped.offset} of partition ${skipped.partition}`}
-          action="Move to dead letters"
-          change={skipRecord(webhook, skipped)}
-          command={taffrail("webhook skip", [
-            webhook.topic,
-            webhook.name,
-            String(skipped.partition),
-            String(skipped.offset),
-          ])}
-          onClose={() => setSkipped(null)}
+          title={`Delete the webhook ${name}?`}
+          action="Delete webhook"
+          isDanger
+          change={deleteWebhook(webhook)}
+          command={taffrail("webhook delete", [topic, name])}
+          onClose={close}
+          onDone={refresh}
         >
-          <p>Later records with its key are then delivered. You can resend it from the dead letters.</p>
+          {hasTargets && <p>All its targets and their secrets are deleted too.</p>}
         </Confirm>
       )}
-      {isListing && <DeadLetterList queue={webhook} onClose={() => setListing(false)} />}
-      {attempts === undefined || failureOf(found) !== null ? (
-        <Pending of={found} rows={4} />
-      ) : (
-        <Panel title="Recent attempts" note="the last 50 successes and 50 failures" flush>
-          <Table
-            label={`Attempts of ${webhook.name}`}
-            columns={COLUMNS}
-            count={attempts.length}
-            rowAt={(index) => attempts[index]}
-            empty={<Empty title="No attempts since this gateway took over" />}
-          />
-        </Panel>
-      )}
-    </>
+      {secret !== null && <SigningSecret name={name} secret={secret} onClose={() => setSecret(null)} />}
+    </Selected>
   );
 }

@@ -1,20 +1,19 @@
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
-import { type CreatedWebhook, readWebhooks, type Webhook, WEBHOOKS_KEY } from "../../api/webhooks";
+import { type CreatedWebhook, readWebhooks, REFRESH_MS, type Webhook, WEBHOOKS_KEY } from "../../api/webhooks";
 import { Button } from "../../design/Controls";
 import { PageHead, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { count, plural } from "../../format/numbers";
-import { CreateWebhook, SigningSecret } from "./CreateWebhook";
+import { CreateWebhook } from "./CreateWebhook";
+import { SigningSecret } from "./SigningSecret";
 import { WebhookPanel } from "./WebhookPanel";
 import styles from "./Webhooks.module.css";
-import { pending, webhookSignal } from "./webhookState";
+import { pending, targetCounts, webhookSignal } from "./webhookState";
 import { NoneVisible } from "../../design/NoneVisible";
-
-const REFRESH_MS = 3_000;
 
 const route = getRouteApi("/webhooks");
 
@@ -22,15 +21,15 @@ const COLUMNS: Column<Webhook>[] = [
   {
     key: "name",
     title: "Webhook",
-    width: "minmax(140px, 1fr)",
+    width: "minmax(110px, 1fr)",
     narrowWidth: "112px",
     cell: (row) => <b>{row.name}</b>,
   },
-  { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", cell: (row) => row.topic },
+  { key: "topic", title: "Topic", width: "minmax(110px, 1fr)", cell: (row) => row.topic },
   {
     key: "state",
     title: "State",
-    width: "110px",
+    width: "90px",
     narrowWidth: "96px",
     cell: (row) => <Status signal={webhookSignal(row)}>{row.state}</Status>,
   },
@@ -42,15 +41,22 @@ const COLUMNS: Column<Webhook>[] = [
     numeric: true,
     cell: (row) => count(pending(row)),
   },
-  { key: "delivered", title: "Delivered", width: "90px", numeric: true, cell: (row) => count(row.queue?.accepted) },
-  { key: "dead", title: "Dead letters", width: "110px", numeric: true, cell: (row) => count(row.queue?.dead_lettered) },
+  {
+    key: "finished",
+    title: "Finished",
+    hint: "records that were delivered, or that a filter or a missing or disabled target has excluded",
+    width: "90px",
+    numeric: true,
+    cell: (row) => count(row.queue?.accepted),
+  },
+  { key: "dead", title: "Dead letters", width: "90px", numeric: true, cell: (row) => count(row.queue?.dead_lettered) },
   {
     key: "url",
-    title: "URL",
-    width: "minmax(220px, 2fr)",
+    title: "Sends to",
+    width: "minmax(220px, 3fr)",
     cell: (row) => (
-      <span className="soft" title={row.url}>
-        {row.url}
+      <span className="soft" title={row.url ?? targetCounts(row)}>
+        {row.url ?? targetCounts(row)}
       </span>
     ),
   },
@@ -92,7 +98,7 @@ export function Webhooks() {
             count={webhooks.length}
             rowAt={(index) => webhooks[index]}
             keyAt={(index) => webhooks[index]?.group ?? index}
-            onRow={({ topic, name }) => void navigate({ search: { topic, name } })}
+            onRow={({ topic, name }) => void navigate({ search: { topic, name }, resetScroll: false })}
             isMarked={(row) => row === chosen}
             empty={
               <NoneVisible things="webhooks" title="No webhooks yet">
@@ -110,11 +116,13 @@ export function Webhooks() {
           onDone={(webhook) => {
             setCreated(webhook);
             void found.refetch();
-            void navigate({ search: { topic: webhook.topic, name: webhook.name } });
+            void navigate({ search: { topic: webhook.topic, name: webhook.name }, resetScroll: false });
           }}
         />
       )}
-      {created !== null && <SigningSecret webhook={created} onClose={() => setCreated(null)} />}
+      {created?.secret !== undefined && (
+        <SigningSecret name={created.name} secret={created.secret} onClose={() => setCreated(null)} />
+      )}
     </>
   );
 }

@@ -1,5 +1,9 @@
+import type { Target } from "../../api/targets";
 import type { Attempt, Webhook, WebhookState } from "../../api/webhooks";
 import type { Signal } from "../../design/Status";
+import { grouped, plural } from "../../format/numbers";
+
+export const BODIES: Record<Webhook["body"], string> = { record: "The whole record", value: "Only the value" };
 
 const SIGNALS: Record<WebhookState, Signal> = {
   active: "ok",
@@ -20,6 +24,24 @@ export function pending({ queue }: Pick<Webhook, "queue">): number | null {
   const counts = queue === null ? [null] : [queue.ready, queue.in_flight, queue.delayed, queue.blocked];
   return counts.reduce((sum, each) => (sum === null || each === null ? null : sum + each), 0);
 }
+
+export const targetCounts = ({ target_counts: counts }: Pick<Webhook, "target_counts">): string =>
+  counts === null
+    ? "unknown number of targets"
+    : `${plural(counts.total, "target")}: ${grouped(counts.failing)} failing, ${grouped(counts.disabled)} disabled`;
+
+/** A customer's receiver is not a problem of the cluster, so it is never shown as one. */
+export const targetSignal = ({ state }: Pick<Target, "state">): Signal =>
+  ({ active: "ok", failing: "warn", disabled: "off" } as const)[state];
+
+const TARGET_SENTENCES: Record<Target["state"], string> = {
+  active: "Active.",
+  failing: "Failing. Its first undelivered record is retried, and later ones wait in the log.",
+  disabled: "Disabled. It receives nothing until you resume it.",
+};
+
+export const targetSentence = ({ state, problem }: Pick<Target, "state" | "problem">): string =>
+  TARGET_SENTENCES[state] + (problem === null ? "" : ` Problem: ${problem}`);
 
 /** The status with the start of the response, or why there was none. */
 export const resultOf = ({ status, error, response }: Pick<Attempt, "status" | "error" | "response">): string =>
