@@ -42,9 +42,10 @@ final class DeliveryFields {
     }
 
     private static String text(String name, JsonNode value) {
-        if (name.equals("filter") && value.isNull()) {
-            return "invalid";
-        }
+        return name.equals("filter") && value.isNull() ? "invalid" : valueText(name, value);
+    }
+
+    static String valueText(String name, JsonNode value) {
         if (value.isObject()) {
             return value.propertyStream()
                     .map(each -> each.getKey() + " " + Output.text(each.getValue()))

@@ -328,11 +328,12 @@ public final class QueueAdminCommand {
 
     /** A setting in a plan, with its old and new values. */
     static String change(JsonNode setting) {
+        String name = text(setting.path("name"));
         return "%s: %s -> %s"
                 .formatted(
-                        text(setting.path("name")),
-                        text(setting.path("before")),
-                        text(setting.path("after")));
+                        name,
+                        DeliveryFields.valueText(name, setting.path("before")),
+                        DeliveryFields.valueText(name, setting.path("after")));
     }
 
     private static List<Output.Column<JsonNode>> columns(String... firstFields) {

@@ -79,9 +79,7 @@ abstract class Recipient {
         JsonNode response = send(planned, "POST", "/replay", Map.of("since", since));
         Map<String, @Nullable Object> json = identity();
         json.put("dry_run", planned.isDryRun());
-        if (planned.isDryRun()) {
-            json.put("targets", response.path("targets"));
-        } else {
+        if (!planned.isDryRun()) {
             response.forEachEntry(json::put);
         }
         output.print(
@@ -92,12 +90,10 @@ abstract class Recipient {
                                 : "replaying the records since "
                                         + Output.text(response.path("since"))
                                         + " to"));
-        for (JsonNode each : response.path(planned.isDryRun() ? "targets" : "partitions")) {
-            if (each.has("offset")) {
-                output.note(
-                        "partition %s: from offset %s"
-                                .formatted(each.path("partition"), each.path("offset")));
-            }
+        for (JsonNode each : response.path("partitions")) {
+            output.note(
+                    "partition %s: from offset %s"
+                            .formatted(each.path("partition"), each.path("offset")));
         }
         noteEffects(response);
         return 0;

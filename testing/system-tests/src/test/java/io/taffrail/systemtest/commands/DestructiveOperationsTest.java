@@ -57,11 +57,11 @@ class DestructiveOperationsTest {
      */
     private static final Pattern HARMLESS_ROUTES =
             Pattern.compile(
-                    "POST /topics/(?!.*/(rotate|dismiss)).*|PUT /topics/.*/table/.*|POST /(tokens|transactions|inbound/.*)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|connectors|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|losses:dismiss|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
+                    "POST /topics/(?!.*/(rotate|dismiss|replay)).*|PUT /topics/.*/table/.*|POST /(tokens|transactions|inbound/.*)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|connectors|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|losses:dismiss|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
-                    ".* (list|describe|get|check|infer|plugins|export)|topic create|connector (install|verify)|backup (create|verify)|restore|mirror (run|status|verify)|queue redrive|loss dismiss|webhook (test|attempts|skip)|inbound results|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
+                    ".* (list|describe|get|check|infer|plugins|export)|topic create|connector (install|verify)|backup (create|verify)|restore|mirror (run|status|verify)|queue redrive|(queue|webhook) (record|resend)|loss dismiss|webhook (target )?(test|attempts|skip)|webhook target resume|inbound results|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
 
     /** They need several nodes. The gateway's MultiNodePlansTest runs them. */
     private static final Set<String> MULTI_NODE_ROUTES =
@@ -79,11 +79,11 @@ class DestructiveOperationsTest {
                     "POST /ui/v1/canary/drill");
 
     /**
-     * Tombstones, also of a schedule, are ordinary records; the others do not pass through the
-     * cluster.
+     * Tombstones, also of a schedule, and targets are ordinary records, and a replay changes only a
+     * queue's progress; the others do not pass through the cluster.
      */
     private static final String UNAUDITED =
-            "DELETE /topics/[^/]+/(records|table|scheduled).*|schedule cancel|(cluster|connector) .*";
+            "DELETE /topics/[^/]+/(records|table|scheduled).*|schedule cancel|(cluster|connector) .*|.*(replay|/targets/.*)|webhook target .*";
 
     @TempDir private static Path directory;
     private static SecuredCalls node;
@@ -432,6 +432,11 @@ class DestructiveOperationsTest {
                             "PUT",
                             fill("/topics/$N/webhooks/$N"),
                             fill("{'url':'$URL','configs':{'share.paused':true}}"));
+            case "target" -> {
+                String webhook = fill("/topics/$N/webhooks/$N");
+                node.call("PUT", webhook, "{'targets':true,'configs':{'share.paused':true}}");
+                node.call("PUT", webhook + "/targets/k", fill("{'url':'$URL'}"));
+            }
             case "inbound" ->
                     node.call("PUT", fill("/topics/$N/inbound/$N"), "{'sender':'github'}");
             case "subject" ->

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,18 +67,19 @@ class QueueFilterTest {
 
     /** In the body, ' stands for ". */
     private static JsonNode call(int status, String method, String path, String body) {
-        HttpResponse<String> response =
-                client.sendAsync(
-                                HttpRequest.newBuilder(URI.create(node.httpUrl() + path))
-                                        .header("Content-Type", "application/json")
-                                        .method(
-                                                method,
-                                                BodyPublishers.ofString(body.replace('\'', '"')))
-                                        .build(),
-                                BodyHandlers.ofString())
-                        .join();
+        HttpResponse<String> response = send(method, path, body);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         return JsonMapper.shared().readTree(response.body());
+    }
+
+    private static HttpResponse<String> send(String method, String path, String body) {
+        return client.sendAsync(
+                        HttpRequest.newBuilder(URI.create(node.httpUrl() + path))
+                                .header("Content-Type", "application/json")
+                                .method(method, BodyPublishers.ofString(body.replace('\'', '"')))
+                                .build(),
+                        BodyHandlers.ofString())
+                .join();
     }
 
     private static JsonNode call(
@@ -178,8 +180,42 @@ class QueueFilterTest {
         try (var queue = queue("backlog", 1, PAID)) {
             produce(queue, 100_003, n -> n >= 100_000);
 
-            assertThat(numbers(receive(queue, "limit=1"))).containsExactly(100_000);
+            // A slow machine reaches the time limit, which must not look like an empty queue.
+            HttpResponse<String> first =
+                    await().atMost(Duration.ofSeconds(40))
+                            .until(
+                                    () -> send("POST", path(queue) + "/receive?limit=1", ""),
+                                    response -> response.statusCode() != 503);
+
+            assertThat(first.body()).containsOnlyOnce("\"offset\":").contains("\"offset\":100000,");
             assertThat(numbers(receive(queue, "limit=5"))).containsExactly(100_001, 100_002);
+        }
+    }
+
+    @Test
+    void aReceiveWithoutWaitEndsWhileExcludedRecordsKeepArriving() throws Exception {
+        var isDone = new AtomicBoolean();
+        try (var queue = queue("busy", 1, PAID);
+                var producer = queue.producer(Map.of("linger.ms", 0));
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Callable<Void> writer =
+                    () -> {
+                        while (!isDone.get()) {
+                            producer.send(new ProducerRecord<>(queue.name, "{}")).get();
+                        }
+                        return null;
+                    };
+            var writers = Stream.generate(() -> threads.submit(writer)).limit(4).toList();
+            try {
+                await().until(() -> call(200, "GET", queue, "", "").get("ready").asInt() > 20);
+
+                assertThat(receive(queue, "")).isEmpty();
+            } finally {
+                isDone.set(true);
+            }
+            for (var each : writers) {
+                each.get();
+            }
         }
     }
 
