@@ -148,6 +148,7 @@ check_test_programs() {
   if selects deploy; then check_compose; fi
   if selects controller-service || selects_part clients || selects_part connectors; then find_postgres || lacks PostgreSQL postgresql postgresql-server postgresql postgresql@17; fi
   if selects_part connectors; then check_mysql; fi
+  if selects_part connectors; then check_conda_program OpenSearch opensearch opensearch; fi
   if selects deploy && [ "$(uname -s)" = Linux ]; then
     has dash || lacks dash dash dash dash dash
     has busybox || lacks BusyBox busybox busybox busybox -
