@@ -2,6 +2,8 @@ package io.taffrail.controller.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataEvent;
@@ -12,6 +14,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +50,34 @@ class MetadataHistoryTest {
         assertThat(told.reason()).isEqualTo("COORDINATOR_CHANGED");
         assertThat(told.beforeJson()).contains("\"coordinator\":1000", "\"leaderEpoch\":1");
         assertThat(told.afterJson()).contains("\"coordinator\":1001", "\"leaderEpoch\":2");
+    }
+
+    @Test
+    void aWebhookShowsItsTargetsAndTheNamesOfItsHeadersButNoValue() {
+        assertThat(
+                        created(
+                                "https://example.com/T0KEN",
+                                new Webhook.Format(Map.of("Authorization", "T0KEN"), true)))
+                .contains("https://example.com", "Authorization")
+                .doesNotContain("T0KEN");
+        assertThat(created(Webhook.NO_URL, Webhook.Format.PLAIN))
+                .contains("\"targets\":true")
+                .doesNotContain("origin", "T0KEN");
+    }
+
+    private static String created(String url, Webhook.Format format) {
+        var webhook =
+                new Webhook(
+                        new Webhook.Id("orders", "w"),
+                        TOPIC,
+                        url,
+                        8,
+                        Caller.anonymous(""),
+                        7,
+                        List.of(new Webhook.Secret("whsec_T0KEN", Long.MAX_VALUE)),
+                        format);
+        return told(MetadataImage.EMPTY, new MetadataEvent.WebhookChanged(webhook.id(), webhook))
+                .afterJson();
     }
 
     private static HistoryEvent told(MetadataImage before, MetadataEvent event) {

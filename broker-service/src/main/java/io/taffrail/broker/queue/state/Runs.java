@@ -164,7 +164,7 @@ final class Runs {
     private void index(Run run, int sign) {
         int size = sign * run.size();
         records += size;
-        reasonChars += run.reason == null ? 0 : sign * run.reason.length();
+        reasonChars += run.reason == null ? 0 : (long) sign * run.reason.length();
         if (run.isKeyUnknown) {
             unknownKeyRecords += size;
             index(withUnknownKey, run, sign);

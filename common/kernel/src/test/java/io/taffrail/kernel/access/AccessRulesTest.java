@@ -53,6 +53,17 @@ class AccessRulesTest {
     }
 
     @Test
+    void aCompanionHasTheAclsOfItsTopic() {
+        allow(ALICE, ResourcePattern.literal(TOPIC, "orders"), READ);
+        allow(ALICE, ResourcePattern.prefix(TOPIC, "__"), READ);
+
+        for (String prefix : Set.of("__scheduled.", "__targets.", "__deliveries.")) {
+            assertThat(alice().allows(READ, TOPIC, prefix + "orders")).isTrue();
+            assertThat(alice().allows(READ, TOPIC, prefix + "payments")).isFalse();
+        }
+    }
+
+    @Test
     void aDecisionIncludesTheDecidingAcl() {
         allow(ALICE, ResourcePattern.prefix(TOPIC, "ord"), READ);
         deny(ResourcePattern.literal(TOPIC, "orders"), READ);

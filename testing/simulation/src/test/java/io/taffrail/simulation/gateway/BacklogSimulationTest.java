@@ -46,9 +46,10 @@ class BacklogSimulationTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a backlog is not stored, Backlogs, stored, NOTHING",
-        "a pass advances a stopped backlog, BacklogPass, isStopped, NOTHING",
-        "a new record overtakes its key's backlog, Backlogs, contains, NOTHING",
+        "a backlog is not stored, queue.state.Backlogs, stored, NOTHING",
+        "a pass advances a stopped backlog, queue.state.BacklogPass, isStopped, NOTHING",
+        "a new record overtakes its key's backlog, queue.state.Backlogs, contains, NOTHING",
+        "an aborted record is delivered, storage.read.AbortedBatches, contains, NOTHING",
     })
     @Tag("swarm")
     @Tag("planted-bugs")
@@ -56,7 +57,7 @@ class BacklogSimulationTest {
             throws Exception {
         BugHunt.in(
                         BacklogSimulation.class,
-                        new MutantLoader("broker.queue.state." + className, method, behaviour))
+                        new MutantLoader("broker." + className, method, behaviour))
                 .mustFind(what, 100);
     }
 }
