@@ -9,6 +9,7 @@ import io.taffrail.systemtest.SourceTree;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -23,6 +24,7 @@ class TargetsPageTest {
     private static final int SCRIPT_S_MAX = 600;
 
     @Test
+    @Timeout(SCRIPT_S_MAX + 100)
     void targetsAreCreatedRepairedPagedAndDeletedInTheBrowser(@TempDir Path directory)
             throws Exception {
         Installed.assumeChromium();

@@ -8,6 +8,7 @@ import io.taffrail.systemtest.SourceTree;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the service of the guide to filtering and counting, while it and its node are killed. */
@@ -19,6 +20,7 @@ class CountingGuideTest {
     private static final int SCRIPT_S_MAX = 600;
 
     @Test
+    @Timeout(SCRIPT_S_MAX + 100)
     void everyOrderIsCopiedAndCountedOnce(@TempDir Path directory) {
         Program tests =
                 Program.runWithin(
