@@ -152,6 +152,7 @@ export type NackFrame = {
   id?: string;
   receipts: Array<string>;
   delay_ms?: number;
+  reason?: string;
 };
 
 export type PartitionOffset = {
