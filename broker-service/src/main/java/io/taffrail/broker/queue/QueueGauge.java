@@ -47,8 +47,8 @@ final class QueueGauge {
         SharePartition state = queue.state();
         long endOffset = QueueScan.endOffset(view, state.settings());
         isFinal = true;
-        if ((oldestOffset != state.startOffset() || oldestMs < 0)
-                && unreadableOffset != state.startOffset()) {
+        if ((oldestOffset != state.oldestOffset() || oldestMs < 0)
+                && unreadableOffset != state.oldestOffset()) {
             findOldest(queue, endOffset, retry);
         }
         pendingMs = pendingMs < 0 ? wallMs : pendingMs;
@@ -70,7 +70,11 @@ final class QueueGauge {
         }
         pendingMs = -1;
         skipLoads = 0;
-        return state.counts(view.leaderEpoch(), dueEnd, endOffset, oldestMs, problem);
+        // The age is 0, and not unknown, if only keys with backlogs have unfinished records.
+        boolean isUpToDate = state.oldestOffset() >= endOffset && state.startOffset() < endOffset;
+        isFinal &= !isUpToDate;
+        return state.counts(
+                view.leaderEpoch(), dueEnd, endOffset, isUpToDate ? wallMs : oldestMs, problem);
     }
 
     private static NonBlockingLog nonBlocking(Queue queue, ReadableLog log, Runnable retry) {
@@ -82,7 +86,7 @@ final class QueueGauge {
         try {
             oldestMs = readOldest(queue, endOffset, retry);
             // After an incomplete skip, the next count continues it.
-            oldestOffset = skipLoads > SKIP_LOADS_MAX ? -1 : queue.state().startOffset();
+            oldestOffset = skipLoads > SKIP_LOADS_MAX ? -1 : queue.state().oldestOffset();
             isFinal = oldestOffset >= 0 && (oldestMs >= 0 || oldestOffset >= endOffset);
         } catch (ColdReadException e) {
             throw e;
@@ -90,7 +94,7 @@ final class QueueGauge {
             queue.partition.onUnreadable(e);
             isFinal = false;
             if (e instanceof RemoteStorageException remote && remote.isPermanent()) {
-                unreadableOffset = queue.state().startOffset();
+                unreadableOffset = queue.state().oldestOffset();
             }
         }
     }
@@ -108,7 +112,7 @@ final class QueueGauge {
         } catch (NotCachedException e) {
             // The oldest record can be in another block.
         }
-        long offset = queue.state().startOffset();
+        long offset = queue.state().oldestOffset();
         try {
             var cursor = new BatchCursor(cached, endOffset);
             return cursor.moveTo(offset) && !cursor.header.isControl()

@@ -373,26 +373,14 @@ public final class Queues {
                                                             item.offset(),
                                                             item.keyHash(),
                                                             ports.stopwatchMs())));
-            case PASS ->
-                    change(
-                            key,
-                            Creation.NONE,
-                            queue -> {
-                                var gap =
-                                        new Acknowledgement(
-                                                item.offset(),
-                                                item.offset(),
-                                                Acknowledgement.Type.GAP);
-                                QueueResult result = settle(queue, item, gap);
-                                queue.countRate(result.equals(QueueResult.DONE) ? -1 : 0);
-                                return result;
-                            });
-            case ACCEPT, RELEASE, RETURN, REJECT, RENEW -> {
+            case ACCEPT, RELEASE, RETURN, REJECT, RENEW, PASS -> {
                 var acknowledgement =
                         new Acknowledgement(
                                 item.offset(),
                                 item.offset(),
-                                Acknowledgement.Type.valueOf(command.action().name()),
+                                command.action() == Action.PASS
+                                        ? Acknowledgement.Type.GAP
+                                        : Acknowledgement.Type.valueOf(command.action().name()),
                                 command.millis(),
                                 command.reason());
                 yield change(key, Creation.NONE, queue -> settle(queue, item, acknowledgement));
@@ -401,8 +389,19 @@ public final class Queues {
     }
 
     private QueueResult settle(Queue queue, Item item, Acknowledgement acknowledgement) {
-        return queue.state()
-                .settle(QueueCommand.holder(item.token()), acknowledgement, ports.stopwatchMs());
+        QueueResult result =
+                queue.state()
+                        .settle(
+                                QueueCommand.holder(item.token()),
+                                acknowledgement,
+                                ports.stopwatchMs());
+        boolean wasUnseen =
+                acknowledgement.type() == Acknowledgement.Type.GAP
+                        || acknowledgement.type() == Acknowledgement.Type.RETURN;
+        if (wasUnseen && result.equals(QueueResult.DONE)) {
+            queue.countRate(-1);
+        }
+        return result;
     }
 
     private CompletableFuture<QueueResult> describe(QueueKey key) {

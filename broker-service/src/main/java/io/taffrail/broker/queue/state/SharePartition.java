@@ -133,6 +133,20 @@ public final class SharePartition {
         return runs.startOffset(frontier);
     }
 
+    /**
+     * The record whose age shows how far the workers are behind. With backlogs, a key that fails is
+     * an ordinary state, and does not count.
+     */
+    public long oldestOffset() {
+        return !settings.hasKeyBacklogs()
+                ? startOffset()
+                : runs.ready.values().stream()
+                        .filter(run -> !run.isLate)
+                        .mapToLong(run -> run.first)
+                        .findFirst()
+                        .orElse(frontier);
+    }
+
     public Totals totals() {
         return totals;
     }

@@ -175,7 +175,7 @@ public final class Tables implements TableSource, AutoCloseable {
                 ErrorCode.INVALID_RECORD,
                 "topic "
                         + topic
-                        + " is not compacted, so it cannot be read as a table: set cleanup.policy=compact on it");
+                        + " is not compacted, so it cannot be used as a table: read a key's records with filter=key=KEY, or create another topic with cleanup.policy=compact");
     }
 
     private CallResult<CompactedTopicTable> tableOf(Name name) {

@@ -79,11 +79,11 @@ class DestructiveOperationsTest {
                     "POST /ui/v1/canary/drill");
 
     /**
-     * Tombstones, also of a schedule, and targets are ordinary records, and a replay changes only a
-     * queue's progress; the others do not pass through the cluster.
+     * Tombstones, also of a schedule, and targets are ordinary records; the others do not pass
+     * through the cluster.
      */
     private static final String UNAUDITED =
-            "DELETE /topics/[^/]+/(records|table|scheduled).*|schedule cancel|(cluster|connector) .*|.*(replay|/targets/.*)|webhook target .*";
+            "DELETE /topics/[^/]+/(records|table|scheduled).*|schedule cancel|(cluster|connector) .*|.*/targets/.*|webhook target .*";
 
     @TempDir private static Path directory;
     private static SecuredCalls node;

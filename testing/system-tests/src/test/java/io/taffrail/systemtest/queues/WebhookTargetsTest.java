@@ -244,6 +244,9 @@ class WebhookTargetsTest {
         awaitField(target("broken", "bad"), "/state", "failing");
         assertThat(get(hook("broken")).get("state").asString()).isEqualTo("active");
         assertThat(get(hook("broken")).at("/target_counts/failing").asInt()).isOne();
+        eventually(() ->
+                assertThat(get(hook("broken")).at("/queue/oldest_age_ms").asLong(1_000))
+                        .isLessThan(100));
         assertThat(get(hook("broken") + "/records/0/599").get("state").asString())
                 .isEqualTo("blocked");
         assertThat(get(hook("broken") + "/records/0/0").at("/history/0/status").asInt())
