@@ -41,14 +41,7 @@ const COLUMNS: Column<Webhook>[] = [
     numeric: true,
     cell: (row) => count(pending(row)),
   },
-  {
-    key: "finished",
-    title: "Finished",
-    hint: "records that were delivered, or that a filter or a missing or disabled target has excluded",
-    width: "90px",
-    numeric: true,
-    cell: (row) => count(row.queue?.accepted),
-  },
+  { key: "delivered", title: "Delivered", width: "90px", numeric: true, cell: (row) => count(row.queue?.accepted) },
   { key: "dead", title: "Dead letters", width: "90px", numeric: true, cell: (row) => count(row.queue?.dead_lettered) },
   {
     key: "url",

@@ -123,7 +123,8 @@ final class SealedTargets {
             return decode(
                     cipher(Cipher.DECRYPT_MODE, nonce, recordKey.duplicate()).doFinal(sealed));
         } catch (GeneralSecurityException e) {
-            throw new UnreadableMetadata("it cannot be decrypted: restore the topic from a backup");
+            throw new UnreadableMetadata(
+                    "it cannot be decrypted: restore a backup of the whole cluster");
         }
     }
 

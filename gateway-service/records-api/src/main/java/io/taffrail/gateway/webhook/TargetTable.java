@@ -167,7 +167,7 @@ final class TargetTable {
     private CallResult<Done> missing() {
         return CallResult.failure(
                 ErrorCode.POLICY_VIOLATION,
-                "topic %s lacks the targets of %s: restore it, or delete the webhook and create it again"
+                "topic %s lacks the targets of %s: restore a backup of the whole cluster, or delete the webhook and create it again"
                         .formatted(partition.topic(), id));
     }
 

@@ -139,7 +139,9 @@ public final class WebhookDefinitions {
                 .flatMap(queue -> queue.create().join())
                 .flatMap(_ -> unsetStart(id, caller))
                 .flatMap(_ -> before == null ? createTopics(webhook) : CallResult.of(Done.DONE))
-                .flatMap(_ -> store(id, webhook, before, caller));
+                .flatMap(_ -> store(id, webhook, before, caller))
+                // The deletion of the topic's last other webhook may just have removed its targets.
+                .flatMap(_ -> before == null ? createTopics(webhook) : CallResult.of(Done.DONE));
     }
 
     /** An application can read the events of targets before the first one. */

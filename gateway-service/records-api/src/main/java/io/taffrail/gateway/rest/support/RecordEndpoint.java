@@ -154,6 +154,7 @@ public final class RecordEndpoint {
         DeliveryHistory history = history(of);
         DeliveryHistory.Event last =
                 history == null || history.events().isEmpty() ? null : history.events().getLast();
+        boolean hasOutcome = last != null && last.isOutcome();
         var json = new LinkedHashMap<String, @Nullable Object>();
         json.put("partition", record.partition());
         json.put("offset", record.offset());
@@ -163,7 +164,7 @@ public final class RecordEndpoint {
                 isFinished && last != null && last.isOutcome()
                         ? last.type()
                         : queued.state().label());
-        json.put("delivery_count", isFinished ? null : queued.deliveries());
+        json.put("delivery_count", isFinished || of.targets() != null ? null : queued.deliveries());
         json.put(
                 "next_attempt",
                 queued.state() == State.DELAYED
@@ -178,8 +179,10 @@ public final class RecordEndpoint {
                 history == null
                         ? null
                         : history.events().stream().map(RecordEndpoint::view).toList());
-        json.put("history_complete", history == null || history.isComplete());
-        if (isFinished && (last == null || !last.isOutcome()) && hasDeadLetters(of)) {
+        json.put(
+                "history_complete",
+                history == null || (history.isComplete() && (hasOutcome || !isFinished)));
+        if (isFinished && !hasOutcome && hasDeadLetters(of)) {
             addDeadLetter(of, json);
         }
         send(of.call, 200, json);

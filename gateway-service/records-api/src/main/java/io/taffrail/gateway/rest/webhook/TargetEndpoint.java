@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -227,14 +228,25 @@ public final class TargetEndpoint {
                     Plan.target(
                             "name", name, "before", old.get(name), "after", view(after).get(name)));
         }
-        return new Plan("put_webhook_target", changes);
+        return new Plan("put_webhook_target", changes, before == null ? "" : revision(before));
+    }
+
+    /** A plan no longer applies after another change by a user. Its id is a hash of this. */
+    private static String revision(Target target) {
+        return List.of(
+                        target.url(),
+                        target.secrets().getFirst().text(),
+                        target.filter(),
+                        new TreeMap<>(target.headers()),
+                        target.rateLimit())
+                .toString();
     }
 
     private static void delete(OfKey of) {
         Target before = of.existing();
         PlanRequest.of(of.call().request())
                 .confirm(() ->
-                        new Plan("delete_webhook_target", List.of(of.planned()), before.url())
+                        new Plan("delete_webhook_target", List.of(of.planned()), revision(before))
                                 .withEffects(() ->
                                         List.of(
                                                 new Effect(
@@ -265,7 +277,8 @@ public final class TargetEndpoint {
                                             "before",
                                             activeSecrets(before),
                                             "after",
-                                            count)));
+                                            count)),
+                            revision(before));
                 });
         Target after = of.change(now -> now.withSecrets(request.apply(now.secrets(), nowMs)));
         send(of.call(), 200, Map.of("secret", after.secrets().getFirst().text()));
