@@ -362,6 +362,8 @@ public final class Queues {
                             key,
                             Creation.NONE,
                             queue -> queue.rewind(item.offset(), item.keyHash()));
+            case DROP_KEY ->
+                    change(key, Creation.NONE, queue -> queue.state().dropKey(item.token()));
             case INSPECT ->
                     change(
                             key,

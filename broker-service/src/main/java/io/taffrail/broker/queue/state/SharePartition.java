@@ -348,6 +348,16 @@ public final class SharePartition {
         return QueueResult.DONE;
     }
 
+    /** Finishes the key's records before the frontier. Their locks end. */
+    public QueueResult dropKey(long key) {
+        runs.ofKey(key).stream().filter(run -> run.state != State.ARCHIVING).forEach(runs::remove);
+        if (runs.backlogs.of(key) instanceof Backlogs.Backlog backlog) {
+            runs.backlogs.advance(backlog, frontier, frontier);
+        }
+        hasChanged = true;
+        return QueueResult.DONE;
+    }
+
     /**
      * @param key the upper half of the record's key hash; null if it has no key
      */

@@ -65,7 +65,7 @@ public final class AccessRules {
         if (caller.isNode() || settings.superUsers().contains(caller.principal())) {
             return new AccessDecision(true, AccessDecision.Reason.SUPER_USER, List.of());
         }
-        List<Acl> acls = image.aclsFor(kind, kind == ResourceKind.TOPIC ? ownerOf(name) : name);
+        List<Acl> acls = image.aclsFor(kind, ownerOf(kind, name));
         if (acls.isEmpty()) {
             boolean needsAcl =
                     kind == ResourceKind.USER
@@ -88,6 +88,18 @@ public final class AccessRules {
         return allowing.isEmpty()
                 ? new AccessDecision(false, AccessDecision.Reason.NOT_ALLOWED, acls)
                 : new AccessDecision(true, AccessDecision.Reason.ALLOWED, allowing);
+    }
+
+    private static String ownerOf(ResourceKind kind, String name) {
+        String webhook = Webhook.Id.GROUP_PREFIX;
+        return switch (kind) {
+            case TOPIC -> ownerOf(name);
+            case GROUP ->
+                    name.startsWith(webhook + DELIVERIES_PREFIX)
+                            ? webhook + ownerOf(name.substring(webhook.length()))
+                            : name;
+            default -> name;
+        };
     }
 
     private static String ownerOf(String topic) {

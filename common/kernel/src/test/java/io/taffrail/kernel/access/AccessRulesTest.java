@@ -64,6 +64,16 @@ class AccessRulesTest {
     }
 
     @Test
+    void aWebhookOnADeliveryLogHasTheAclsOfTheWebhooksOfItsTopic() {
+        allow(ALICE, ResourcePattern.prefix(ResourceKind.GROUP, "webhook:orders:"), READ);
+
+        assertThat(alice().allows(READ, ResourceKind.GROUP, "webhook:__deliveries.orders:ops"))
+                .isTrue();
+        assertThat(alice().allows(READ, ResourceKind.GROUP, "webhook:__deliveries.payments:ops"))
+                .isFalse();
+    }
+
+    @Test
     void aDecisionIncludesTheDecidingAcl() {
         allow(ALICE, ResourcePattern.prefix(TOPIC, "ord"), READ);
         deny(ResourcePattern.literal(TOPIC, "orders"), READ);

@@ -65,7 +65,9 @@ public record QueueCommand(
          */
         REWIND,
         /** Reports the state of the record at the item's offset, which has the item's key. */
-        INSPECT
+        INSPECT,
+        /** Finishes the records of the item's key that the leader has read, without a delivery. */
+        DROP_KEY
     }
 
     /**
@@ -90,6 +92,10 @@ public record QueueCommand(
         /** The upper half of the key's hash, or null for no key. */
         public @Nullable Long keyHash() {
             return token == 0 ? null : token;
+        }
+
+        public static Item ofKey(int partition, long offset, long keyHash) {
+            return new Item(partition, offset, keyHash);
         }
 
         public static Item of(int partition) {

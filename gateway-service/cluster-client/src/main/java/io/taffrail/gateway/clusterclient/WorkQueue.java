@@ -97,6 +97,9 @@ public interface WorkQueue {
      */
     CompletableFuture<CallResult<Done>> rewind(List<QueueCommand.Item> from);
 
+    /** Finishes the records of these keys that wait; see {@link Action#DROP_KEY}. */
+    CompletableFuture<CallResult<Done>> drop(List<QueueCommand.Item> keys);
+
     /**
      * @param record its position and key
      */

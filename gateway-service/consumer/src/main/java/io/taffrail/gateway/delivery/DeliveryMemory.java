@@ -59,11 +59,10 @@ public final class DeliveryMemory {
         private long sharedBytes;
         private boolean isClosed;
 
-        /** How many requests fit if it has no bodies, and the shared half has room. */
-        int requestsMax() {
+        /** How much it can take while the shared half has room. */
+        long limitBytes() {
             synchronized (DeliveryMemory.this) {
-                return (int)
-                        ((bytesMax / 2 / Math.max(1, accounts) + bytesMax / 8) / REQUEST_BYTES);
+                return bytesMax / 2 / Math.max(1, accounts) + bytesMax / 8;
             }
         }
 

@@ -35,6 +35,11 @@ public final class TargetDispatcher implements Dispatch {
     private static final long KEY_BUSY_MS = 250;
     private static final long SWEEP_MS = 60_000;
 
+    /** A returned record is read again, so it waits a second longer for each part of this size. */
+    private static final int REREAD_BYTES = 64 * 1024;
+
+    private static final long REREAD_MS_MAX = 10_000;
+
     /** The targets, the queue and the clock. No method blocks, and callbacks run on the thread. */
     public interface Ports {
 
@@ -66,8 +71,8 @@ public final class TargetDispatcher implements Dispatch {
         /** Rewinds the key to the records that its target has missed, and then forgets them. */
         void resume(String key, Runnable onEnd);
 
-        /** Passes true only if the partition is known to have no unfinished record of that key. */
-        void checkDrained(WebhookDelivery ofKey, int partition, Consumer<Boolean> onResult);
+        /** Passes true only if the place is known to have no unfinished record. */
+        void checkDrained(KeyPlace place, Consumer<Boolean> onResult);
 
         void settle(WebhookDelivery delivery, Settlement verdict);
 
@@ -109,6 +114,10 @@ public final class TargetDispatcher implements Dispatch {
     private final Set<String> busy = new HashSet<>();
 
     private final Map<String, Runnable> afterBusy = new HashMap<>();
+
+    /** The memory of the requests that are not {@link #prompt}. */
+    private long slowBytes;
+
     private long nextSweepMs = Long.MIN_VALUE;
 
     /**
@@ -143,17 +152,23 @@ public final class TargetDispatcher implements Dispatch {
         return Priority.HEALTHY;
     }
 
-    /** A quarter of the memory. Slow requests get half, and the bodies the rest. */
+    /** Their connections take a quarter of the memory. */
     private int promptMax() {
-        return Math.clamp(memory.requestsMax() / 4, 1, concurrency);
+        return Math.clamp(memory.limitBytes() / 4 / DeliveryMemory.REQUEST_BYTES, 1, concurrency);
     }
 
-    private int slowMax() {
-        return Math.max(4, memory.requestsMax() / 2);
+    /**
+     * Whether the record fits beside the slow requests, which get half of the memory.
+     *
+     * @param quarters how much of that half it may fill
+     */
+    private boolean hasSlowRoom(WebhookDelivery delivery, int quarters) {
+        return slowBytes == 0
+                || slowBytes + bytesOf(delivery) <= memory.limitBytes() / 8 * quarters;
     }
 
-    private int slowCount() {
-        return inFlight.size() - prompt.size();
+    private static long bytesOf(WebhookDelivery delivery) {
+        return DeliveryMemory.REQUEST_BYTES + delivery.memory().bytes();
     }
 
     @Override
@@ -171,13 +186,8 @@ public final class TargetDispatcher implements Dispatch {
         while (!waiting.isEmpty()
                 && prompt.size() < promptMax
                 && (limit == 0 || rate.available(limit, nowMs) > 0)) {
-            Reservation connection =
-                    prompt.isEmpty()
-                            ? memory.takeAnyway(DeliveryMemory.REQUEST_BYTES)
-                            : memory.take(DeliveryMemory.REQUEST_BYTES, priority());
-            if (connection == null) {
-                break;
-            }
+            // The bodies that wait must not keep the requests from starting.
+            Reservation connection = memory.takeAnyway(DeliveryMemory.REQUEST_BYTES);
             if (!start(waiting.removeFirst(), connection, nowMs)) {
                 memory.release(connection);
             } else if (limit > 0) {
@@ -194,7 +204,9 @@ public final class TargetDispatcher implements Dispatch {
     private void retireSlowRequests(long nowMs) {
         while (!prompt.isEmpty() && nowMs - prompt.getFirst().startMs >= SLOW_MS) {
             Request request = prompt.removeFirst();
-            if (slowCount() > slowMax()) {
+            if (hasSlowRoom(request.delivery, 4)) {
+                slowBytes += bytesOf(request.delivery);
+            } else {
                 request.isCancelled = true;
                 request.cancel.run();
             }
@@ -210,6 +222,7 @@ public final class TargetDispatcher implements Dispatch {
             return false;
         }
         if (target.health().isDisabled()
+                && isEncodingKnown(delivery, target)
                 && target.health().remembers(ports.topicId(), delivery.record())) {
             omit(delivery, Omission.TARGET_DISABLED);
             return false;
@@ -223,7 +236,9 @@ public final class TargetDispatcher implements Dispatch {
         policy.onStart(target, nowMs);
         var request = new Request(delivery, target, nowMs);
         inFlight.put(key, request);
-        if (!policy.isSlow) {
+        if (policy.isSlow) {
+            slowBytes += bytesOf(delivery);
+        } else {
             prompt.add(request);
         }
         request.cancel =
@@ -245,6 +260,10 @@ public final class TargetDispatcher implements Dispatch {
             // A new leader has delivered it again, or the key is in several partitions.
             return KEY_BUSY_MS;
         }
+        if (!isEncodingKnown(delivery, target)) {
+            store(target, now -> now.withEncoding(delivery.keyHash()));
+            return KEY_BUSY_MS;
+        }
         if (health.isDisabled()) {
             // The position must be stored before the record is finished.
             store(target, now -> remembering(now, delivery.record()));
@@ -254,21 +273,24 @@ public final class TargetDispatcher implements Dispatch {
             whenIdle(key, onEnd -> ports.resume(key, onEnd));
             return POSTPONEMENT_MS;
         }
-        int earlier =
-                policy.backlogPartition != TargetHealth.NO_PARTITION
-                        ? policy.backlogPartition
-                        : health.backlogPartition();
-        if (earlier != TargetHealth.NO_PARTITION && earlier != delivery.record().partition()) {
-            checkDrained(delivery, target, policy, earlier);
+        KeyPlace earlier = policy.backlog != null ? policy.backlog : health.backlog();
+        if (earlier != null && !earlier.equals(delivery.place())) {
+            checkDrained(target, policy, earlier);
             return policy.isFailing() ? 5 * POSTPONEMENT_MS : POSTPONEMENT_MS;
         }
         // Targets that hang leave room for those that are only slow, and both for new ones.
-        if (policy.isSlow && slowCount() >= slowMax() * (policy.isFailing() ? 2 : 3) / 4) {
+        if (policy.isSlow && !hasSlowRoom(delivery, policy.isFailing() ? 2 : 3)) {
             return policy.isFailing()
                     ? policy.backoffMs(target, ports.retries(), ports.wallMs())
-                    : POSTPONEMENT_MS;
+                    : Math.min(
+                            REREAD_MS_MAX,
+                            POSTPONEMENT_MS * (1 + delivery.memory().bytes() / REREAD_BYTES));
         }
         return policy.waitMs(target, nowMs);
+    }
+
+    private static boolean isEncodingKnown(WebhookDelivery delivery, Target target) {
+        return !delivery.isKeyEncoded() || target.health().encodings().contains(delivery.keyHash());
     }
 
     private TargetHealth remembering(TargetHealth health, WebhookRecordId record) {
@@ -278,8 +300,7 @@ public final class TargetDispatcher implements Dispatch {
                 : health;
     }
 
-    private void checkDrained(
-            WebhookDelivery delivery, Target target, TargetPolicy policy, int partition) {
+    private void checkDrained(Target target, TargetPolicy policy, KeyPlace place) {
         if (busy.contains(target.key())) {
             return;
         }
@@ -287,17 +308,12 @@ public final class TargetDispatcher implements Dispatch {
                 target.key(),
                 onEnd ->
                         ports.checkDrained(
-                                delivery,
-                                partition,
+                                place,
                                 isDrained -> {
                                     onEnd.run();
                                     if (isDrained) {
-                                        policy.backlogPartition = TargetHealth.NO_PARTITION;
-                                        store(
-                                                target,
-                                                now ->
-                                                        now.withBacklogIn(
-                                                                TargetHealth.NO_PARTITION));
+                                        policy.backlog = null;
+                                        store(target, now -> now.withBacklogIn(null));
                                     }
                                 }));
     }
@@ -306,7 +322,9 @@ public final class TargetDispatcher implements Dispatch {
         String key = request.target.key();
         WebhookDelivery delivery = request.delivery;
         inFlight.remove(key);
-        prompt.remove(request);
+        if (!prompt.remove(request) && !request.isCancelled) {
+            slowBytes -= bytesOf(delivery);
+        }
         TargetPolicy policy = policies.computeIfAbsent(key, _ -> new TargetPolicy());
         policy.isSlow = ports.nowMs() - request.startMs >= SLOW_MS;
         Target target = ports.target(key);
@@ -325,7 +343,12 @@ public final class TargetDispatcher implements Dispatch {
         } else {
             TargetPolicy.Verdict verdict =
                     policy.onFailure(
-                            target, delivery.record(), attempt, ports.retries(), ports.wallMs());
+                            target,
+                            delivery.record(),
+                            delivery.place(),
+                            attempt,
+                            ports.retries(),
+                            ports.wallMs());
             if (verdict.change() != null) {
                 store(target, verdict.change());
             }

@@ -1,9 +1,11 @@
 package io.taffrail.gateway.delivery;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,17 +13,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failure null unless several requests in a row have failed, and none has succeeded since
  * @param missed the records that were finished while it was disabled, until they are rewound
- * @param backlogPartition where it first failed, or {@link #NO_PARTITION}. If added partitions have
- *     moved its key, the records there come first
+ * @param backlog where it has failed, or null. If its key has moved, the records there come first
+ * @param encodings the hashes of the stored keys that it has met, other than the key's text
  */
 public record TargetHealth(
         @Nullable Failure failure,
         boolean isDisabled,
         @Nullable Missed missed,
-        int backlogPartition) {
+        @Nullable KeyPlace backlog,
+        List<Long> encodings) {
 
-    public static final int NO_PARTITION = -1;
-    public static final TargetHealth GOOD = new TargetHealth(null, false, null, NO_PARTITION);
+    private static final int ENCODINGS_MAX = 100;
+
+    public static final TargetHealth GOOD = new TargetHealth(null, false, null, null, List.of());
+
+    public TargetHealth {
+        encodings = List.copyOf(encodings);
+    }
 
     public enum State {
         ACTIVE,
@@ -55,15 +63,25 @@ public record TargetHealth(
     }
 
     TargetHealth with(@Nullable Failure next) {
-        return new TargetHealth(next, isDisabled, missed, backlogPartition);
+        return new TargetHealth(next, isDisabled, missed, backlog, encodings);
     }
 
-    TargetHealth withBacklogIn(int partition) {
-        return new TargetHealth(failure, isDisabled, missed, partition);
+    TargetHealth withBacklogIn(@Nullable KeyPlace place) {
+        return new TargetHealth(failure, isDisabled, missed, place, encodings);
+    }
+
+    /** A rewind must name every encoding of the key. */
+    TargetHealth withEncoding(long keyHash) {
+        List<Long> latest =
+                Stream.concat(Stream.of(keyHash), encodings.stream())
+                        .distinct()
+                        .limit(ENCODINGS_MAX)
+                        .toList();
+        return new TargetHealth(failure, isDisabled, missed, backlog, latest);
     }
 
     TargetHealth disabled() {
-        return new TargetHealth(failure, true, missed, backlogPartition);
+        return new TargetHealth(failure, true, missed, backlog, encodings);
     }
 
     /** It stays failing until a request succeeds, but its delays and its deadline start anew. */
@@ -73,12 +91,12 @@ public record TargetHealth(
 
     public TargetHealth enabled() {
         return isDisabled
-                ? new TargetHealth(failure, false, missed, backlogPartition).restarted()
+                ? new TargetHealth(failure, false, missed, backlog, encodings).restarted()
                 : this;
     }
 
     public TargetHealth withoutMissed() {
-        return new TargetHealth(failure, isDisabled, null, backlogPartition);
+        return new TargetHealth(failure, isDisabled, null, backlog, encodings);
     }
 
     /** Whether enabling the target would send the record. */
@@ -97,6 +115,6 @@ public record TargetHealth(
                 new HashMap<>(missed != null && isSameTopic ? missed.offsets : Map.of());
         offsets.merge(record.partition(), record.offset(), Math::min);
         return new TargetHealth(
-                failure, isDisabled, new Missed(topicId, offsets), backlogPartition);
+                failure, isDisabled, new Missed(topicId, offsets), backlog, encodings);
     }
 }

@@ -33,8 +33,8 @@ final class TargetPolicy {
     /** Whether its last request took long. */
     boolean isSlow;
 
-    /** As {@link TargetHealth#backlogPartition}, before that is stored. */
-    int backlogPartition = TargetHealth.NO_PARTITION;
+    /** As {@link TargetHealth#backlog}, before that is stored. */
+    @Nullable KeyPlace backlog;
 
     private @Nullable RecordRate rate;
     private @Nullable WebhookRecordId failingRecord;
@@ -43,10 +43,7 @@ final class TargetPolicy {
 
     /** Whether a new instance would decide the same. */
     boolean isBlank() {
-        return !isSlow
-                && rate == null
-                && failures == 0
-                && backlogPartition == TargetHealth.NO_PARTITION;
+        return !isSlow && rate == null && failures == 0 && backlog == null;
     }
 
     /** How long the rate limit delays the next request. */
@@ -76,7 +73,12 @@ final class TargetPolicy {
     }
 
     Verdict onFailure(
-            Target target, WebhookRecordId record, Attempt attempt, Retries retries, long wallMs) {
+            Target target,
+            WebhookRecordId record,
+            KeyPlace place,
+            Attempt attempt,
+            Retries retries,
+            long wallMs) {
         Failure stored = target.health().failure();
         if (!record.equals(failingRecord) || (stored != null && stored.record() == null)) {
             failingRecord = record;
@@ -85,21 +87,21 @@ final class TargetPolicy {
             failures = 0;
         }
         failures++;
-        backlogPartition = record.partition();
+        backlog = place;
         var failure = new Failure(record, failingSinceMs, attempt.problem());
         if (attempt.outcome() == AttemptOutcome.GONE
                 || (failures >= DISABLING_FAILURES
                         && wallMs - failingSinceMs >= DISABLED_AFTER_MS)) {
             return new Verdict(
                     TargetDispatcher.POSTPONEMENT_MS,
-                    health -> health.with(failure).withBacklogIn(record.partition()).disabled());
+                    health -> health.with(failure).withBacklogIn(place).disabled());
         }
         boolean isNews = stored == null ? failures >= REPORTED_FAILURES : !stored.equals(failure);
         return new Verdict(
                 Math.max(
                         Math.min(attempt.retryAfterMs(), DeliveryPolicy.DELAY_MS_MAX),
                         backoffMs(target, retries, wallMs)),
-                isNews ? health -> health.with(failure).withBacklogIn(record.partition()) : null);
+                isNews ? health -> health.with(failure).withBacklogIn(place) : null);
     }
 
     /**

@@ -2,25 +2,29 @@ package io.taffrail.gateway.delivery;
 
 import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.delivery.DeliveryMemory.Reservation;
-import io.taffrail.protocol.records.KeyHash;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A record that is locked and encoded.
  *
- * @param keyHash of its stored key, if its webhook has targets
+ * @param keyHash the upper half of the hash of its stored key; 0 without targets
+ * @param isKeyEncoded whether that key has a schema, and is not the text that selects its target
  * @param lockedMs a monotonic time, not later than the start of the lock
  */
 public record WebhookDelivery(
         Job job,
         WebhookRecordId record,
-        @Nullable KeyHash keyHash,
+        long keyHash,
+        boolean isKeyEncoded,
         Message message,
         long lockedMs,
         Reservation memory) {
 
     public WebhookDelivery(
             Job job, WebhookRecordId record, Message message, long lockedMs, Reservation memory) {
-        this(job, record, null, message, lockedMs, memory);
+        this(job, record, 0, false, message, lockedMs, memory);
+    }
+
+    public KeyPlace place() {
+        return new KeyPlace(record.partition(), keyHash);
     }
 }

@@ -32,7 +32,14 @@ class TargetPolicyTest {
                         null,
                         "",
                         retryAfterMs);
-        var verdict = policy.onFailure(target, RECORD, attempt, Retries.WEBHOOK_DEFAULTS, nowMs);
+        var verdict =
+                policy.onFailure(
+                        target,
+                        RECORD,
+                        new KeyPlace(2, 1),
+                        attempt,
+                        Retries.WEBHOOK_DEFAULTS,
+                        nowMs);
         if (verdict.change() != null) {
             target = target.with(verdict.change().apply(target.health()));
         }

@@ -74,12 +74,19 @@ public record DeliveryHistory(List<Event> events, boolean isComplete) {
         long from = cursor.position();
         long endMs = clock.stopwatchMs() + SEARCH_MS;
         List<Event> events = new ArrayList<>();
+        ByteBuffer created =
+                StandardCharsets.UTF_8.encode(
+                        "{\"webhook\":\"%s\",\"type\":\"%s\""
+                                .formatted(id.name(), DeliveryLog.CREATED));
         Read read = cursor.next(FETCH_BYTES);
         boolean hasStart = from == 0 || from > cursor.logStartOffset();
         try {
             while (read instanceof Read.Records records && clock.stopwatchMs() < endMs) {
                 records.forEach(line -> {
                     if (line.value() instanceof ByteBuffer value
+                            && value.mismatch(created) == created.remaining()) {
+                        events.clear();
+                    } else if (line.value() instanceof ByteBuffer value
                             && event(value, id, record) instanceof Event event) {
                         events.add(event);
                     }

@@ -42,6 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class DeliveryLog {
 
     private static final String DELIVERED = "delivered";
+    static final String CREATED = "created";
     static final String FAILED = "failed";
     private static final String DEAD_LETTERED = "dead_lettered";
 
@@ -109,6 +110,12 @@ public final class DeliveryLog {
             events.add(line(key, json.put("key", key).put("status", status).put("error", error)));
         }
         flushLater();
+    }
+
+    /** Separates the history of a new webhook from that of a deleted one with its name. Blocks. */
+    CallResult<Done> onCreated() {
+        ObjectNode json = JsonMapper.shared().createObjectNode().put("webhook", id.name());
+        return write(List.of(line(null, json.put("type", CREATED).put("time", now()))));
     }
 
     /** Returns when the event is stored. */

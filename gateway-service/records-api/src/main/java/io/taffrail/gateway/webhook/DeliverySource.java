@@ -27,6 +27,7 @@ import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.KeyHash;
+import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.WorkerSession;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -46,6 +47,8 @@ final class DeliverySource {
 
     /** The most records that a fetch adds for those that will not be sent. */
     private static final int OMITTED_RECORDS_MAX = 500;
+
+    private static final Settlement POSTPONE = new Settlement(Action.RETURN, 250);
 
     private final QueueServices services;
     private final QueueSession session;
@@ -218,11 +221,14 @@ final class DeliverySource {
                             + DELIVERY_OVERHEAD_BYTES;
             Reservation reserved = memory.take(bytes, priority);
             if (reserved == null) {
-                missingBytes = bytes;
-                settlements.add(job.receipt(), Settlement.RETURN);
+                // One target's large record must not keep the others' small ones from being read.
+                missingBytes = webhook.hasTargets() ? DELIVERY_OVERHEAD_BYTES : bytes;
+                settlements.add(job.receipt(), webhook.hasTargets() ? POSTPONE : Settlement.RETURN);
             } else {
-                KeyHash hash = webhook.hasTargets() ? KeyHash.of(record) : null;
-                deliveries.add(new WebhookDelivery(job, id, hash, message, lockedMs, reserved));
+                long hash = webhook.hasTargets() ? KeyHash.of(record).high() : 0;
+                boolean isEncoded = webhook.hasTargets() && routing.isKeyEncoded(record);
+                deliveries.add(
+                        new WebhookDelivery(job, id, hash, isEncoded, message, lockedMs, reserved));
             }
         }
     }

@@ -60,6 +60,10 @@ public final class Routing {
         return keyText(keys, record);
     }
 
+    boolean isKeyEncoded(BatchReader record) {
+        return record.key() instanceof ByteBuffer key && keys.find(key, record, false);
+    }
+
     /** The key by which a browser token selects the record; null if it has none in UTF-8. */
     public static @Nullable String keyText(DataDecoder keys, BatchReader record) {
         if (!(keys.text(record.key(), record) instanceof ByteBuffer text)) {

@@ -2,6 +2,7 @@ package io.taffrail.gateway.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.taffrail.gateway.delivery.KeyPlace;
 import io.taffrail.gateway.delivery.TargetHealth;
 import io.taffrail.gateway.delivery.TargetHealth.Failure;
 import io.taffrail.gateway.delivery.TargetHealth.Missed;
@@ -176,7 +177,12 @@ final class SealedTargets {
                         out.number(each.getValue());
                     });
         }
-        out.number(health.backlogPartition());
+        out.bool(health.backlog() != null);
+        if (health.backlog() instanceof KeyPlace place) {
+            out.number(place.partition());
+            out.fixed64(place.keyHash());
+        }
+        out.list(health.encodings(), out::fixed64);
         return out.toBytes();
     }
 
@@ -212,7 +218,8 @@ final class SealedTargets {
                                         in.uuid(),
                                         toMap(in.list(() -> Map.entry(in.integer(), in.number()))))
                                 : null,
-                        in.integer());
+                        in.bool() ? new KeyPlace(in.integer(), in.fixed64()) : null,
+                        in.list(in::fixed64));
         return health.equals(TargetHealth.GOOD) ? TargetHealth.GOOD : health;
     }
 

@@ -3,6 +3,7 @@ package io.taffrail.gateway.webhook;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
+import io.taffrail.gateway.delivery.KeyPlace;
 import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.delivery.Omission;
 import io.taffrail.gateway.delivery.TargetDispatcher;
@@ -107,11 +108,11 @@ final class TargetPorts implements TargetDispatcher.Ports {
     }
 
     @Override
-    public void checkDrained(WebhookDelivery ofKey, int partition, Consumer<Boolean> onResult) {
+    public void checkDrained(KeyPlace place, Consumer<Boolean> onResult) {
         // A record after all others would be ready only if its key has no unfinished one.
         var _ =
                 worker.queue
-                        .inspect(Item.ofKey(partition, Long.MAX_VALUE, ofKey.keyHash()))
+                        .inspect(Item.ofKey(place.partition(), Long.MAX_VALUE, place.keyHash()))
                         .thenAccept(result ->
                                 worker.post(() ->
                                         onResult.accept(

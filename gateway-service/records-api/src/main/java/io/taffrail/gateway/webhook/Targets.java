@@ -7,7 +7,6 @@ import io.taffrail.gateway.delivery.TargetHealth;
 import io.taffrail.gateway.delivery.TargetHealth.Missed;
 import io.taffrail.gateway.delivery.TargetHealth.State;
 import io.taffrail.gateway.queue.QueueServices;
-import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -15,19 +14,19 @@ import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.QueueCommand.Item;
 import io.taffrail.gateway.delivery.Target;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class Targets {
 
     private static final int STORES_MAX = 32;
+    private static final int CHANGES_MAX = 64;
 
     /** The versions before and after a change. */
     public record Changed(@Nullable Target before, @Nullable Target after) {}
@@ -49,6 +49,8 @@ public final class Targets {
     private final QueueServices services;
     private final WorkQueue queue;
     private final DeliveryLog log;
+    private final List<ReentrantLock> changing =
+            Stream.generate(ReentrantLock::new).limit(CHANGES_MAX).toList();
     private final Semaphore stores = new Semaphore(STORES_MAX);
 
     /** A second rewind would repeat the records that the first has begun to send. */
@@ -77,12 +79,50 @@ public final class Targets {
 
     /** A change by a user. It does not affect a delay that is in progress; see {@link #wake}. */
     public CallResult<Changed> change(String key, Target.Change change) {
-        return table.change(key, change, true);
+        return inTurn(key, () -> table.change(key, change, true));
+    }
+
+    /** Also finishes the records that wait for it, which a new target of the key must not get. */
+    public CallResult<Done> delete(String key) {
+        return inTurn(
+                key,
+                () ->
+                        table.change(key, _ -> null, false)
+                                .flatMap(changed ->
+                                        changed.before() instanceof Target deleted
+                                                ? dropRecordsOf(deleted)
+                                                : CallResult.of(Done.DONE)));
+    }
+
+    private CallResult<Done> dropRecordsOf(Target deleted) {
+        List<Item> items = items(deleted, Set.of(), _ -> -1);
+        CallResult<Done> result =
+                items.isEmpty() ? CallResult.of(Done.DONE) : queue.drop(items).join();
+        return result.fold(
+                CallResult::of,
+                why ->
+                        CallResult.failure(
+                                why.reason(),
+                                "the target was deleted, but a new one for its key can get the records that waited for it: "
+                                        + why.message()));
+    }
+
+    /** Keeps a key's new target from losing records to the deletion of its former one. */
+    private <T> T inTurn(String key, Supplier<T> change) {
+        ReentrantLock lock = changing.get(Math.floorMod(key.hashCode(), changing.size()));
+        lock.lock();
+        try {
+            return change.get();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Ends the key's delay, and rewinds it to the records that its enabled target has missed. */
     public CallResult<Done> wake(String key) {
-        return rewindMissed(key).flatMap(_ -> rewind(key, _ -> -1));
+        return services.metadata().image().topic(id.topic()) == null
+                ? CallResult.of(Done.DONE)
+                : rewindMissed(key).flatMap(_ -> rewind(key, _ -> -1));
     }
 
     /**
@@ -128,30 +168,37 @@ public final class Targets {
                 && MirrorConfigs.isOrWas(image, topic, topicId);
     }
 
+    private CallResult<Done> rewind(String key, IntToLongFunction offsets) {
+        return rewind(key, Set.of(), offsets);
+    }
+
     /**
-     * Makes the key's records unfinished again. A producer can have put them in any partition.
+     * Makes the key's records unfinished again.
      *
+     * @param encodings the hashes of stored keys that the target may not have met
      * @param offsets the first offset in each partition, or -1 for none
      */
-    public CallResult<Done> rewind(String key, IntToLongFunction offsets) {
-        if (!(services.metadata().image().topic(id.topic()) instanceof TopicImage topic)) {
-            return CallResult.of(Done.DONE);
+    public CallResult<Done> rewind(String key, Set<Long> encodings, IntToLongFunction offsets) {
+        return table.get(key) instanceof Target target
+                ? queue.rewind(items(target, encodings, offsets)).join()
+                : CallResult.of(Done.DONE);
+    }
+
+    /** A producer can have put the key's records in any partition. */
+    private List<Item> items(Target target, Set<Long> encodings, IntToLongFunction offsets) {
+        Set<Long> hashes = new TreeSet<>(encodings);
+        hashes.addAll(target.health().encodings());
+        hashes.add(KeyHash.of(StandardCharsets.UTF_8.encode(target.key())).high());
+        TopicImage topic = services.metadata().image().topic(id.topic());
+        List<Item> items = new ArrayList<>();
+        for (int partition = 0;
+                topic != null && partition < topic.partitions().size();
+                partition++) {
+            for (long hash : hashes) {
+                items.add(Item.ofKey(partition, offsets.applyAsLong(partition), hash));
+            }
         }
-        byte[] text = key.getBytes(StandardCharsets.UTF_8);
-        return KeyVersions.of(services.schemas(), id.topic())
-                .flatMap(versions -> {
-                    Set<KeyHash> hashes = new LinkedHashSet<>();
-                    hashes.add(KeyHash.of(ByteBuffer.wrap(text)));
-                    versions.forms(text)
-                            .forEach(form -> hashes.add(KeyHash.of(ByteBuffer.wrap(form))));
-                    List<Item> items = new ArrayList<>();
-                    for (int partition = 0; partition < topic.partitions().size(); partition++) {
-                        for (KeyHash hash : hashes) {
-                            items.add(Item.ofKey(partition, offsets.applyAsLong(partition), hash));
-                        }
-                    }
-                    return queue.rewind(items).join();
-                });
+        return items;
     }
 
     public CallResult<Changed> changeHealth(String key, UnaryOperator<TargetHealth> change) {

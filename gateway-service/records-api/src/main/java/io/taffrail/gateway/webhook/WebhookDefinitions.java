@@ -138,10 +138,19 @@ public final class WebhookDefinitions {
                 .flatMap(_ -> queue(id, caller))
                 .flatMap(queue -> queue.create().join())
                 .flatMap(_ -> unsetStart(id, caller))
+                .map(done -> before == null ? noteCreation(id) : done)
                 .flatMap(_ -> before == null ? createTopics(webhook) : CallResult.of(Done.DONE))
                 .flatMap(_ -> store(id, webhook, before, caller))
                 // The deletion of the topic's last other webhook may just have removed its targets.
                 .flatMap(_ -> before == null ? createTopics(webhook) : CallResult.of(Done.DONE));
+    }
+
+    /** A webhook does not depend on its log, so a failure only mixes two histories. */
+    private Done noteCreation(Webhook.Id id) {
+        if (services.metadata().image().topic(WebhookTopics.deliveries(id.topic())) != null) {
+            var _ = new DeliveryLog(id, workers.services()).onCreated();
+        }
+        return Done.DONE;
     }
 
     /** An application can read the events of targets before the first one. */

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,6 +57,7 @@ public final class WebhookWorkers implements AutoCloseable {
     private final Map<Webhook.Id, Running> running = new HashMap<>();
     private final Map<Running, Webhook.Id> stopping = new ConcurrentHashMap<>();
     private final Semaphore tests = new Semaphore(TESTS_MAX);
+    private final Set<List<Object>> testsInFlight = ConcurrentHashMap.newKeySet();
     private final Object senderLock = new Object();
     private volatile @Nullable WebhookSender sender;
     private MetadataImage followed = MetadataImage.EMPTY;
@@ -242,7 +244,15 @@ public final class WebhookWorkers implements AutoCloseable {
         if (rejection != null) {
             return CallResult.failure(ErrorCode.POLICY_VIOLATION, rejection);
         }
+        // One customer must not use up the limit of all.
+        List<Object> tested = List.of(webhook.id(), target == null ? new Object() : target.key());
+        if (!testsInFlight.add(tested)) {
+            return CallResult.failure(
+                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
+                    "the target's last test has not ended yet: retry");
+        }
         if (!tests.tryAcquire()) {
+            testsInFlight.remove(tested);
             return CallResult.failure(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "this gateway has reached its limit of %d test requests in flight: retry"
@@ -266,6 +276,7 @@ public final class WebhookWorkers implements AutoCloseable {
                                     : outlet.send(target, message));
         } finally {
             tests.release();
+            testsInFlight.remove(tested);
         }
     }
 

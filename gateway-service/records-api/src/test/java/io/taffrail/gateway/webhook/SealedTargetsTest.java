@@ -3,6 +3,7 @@ package io.taffrail.gateway.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.gateway.delivery.KeyPlace;
 import io.taffrail.gateway.delivery.Target;
 import io.taffrail.gateway.delivery.TargetHealth;
 import io.taffrail.gateway.delivery.WebhookRecordId;
@@ -29,7 +30,8 @@ class SealedTargetsTest {
                             new TargetHealth.Failure(new WebhookRecordId(1, 2), 3, "status 410"),
                             true,
                             new TargetHealth.Missed(new UUID(4, 5), Map.of(1, 2L)),
-                            1));
+                            new KeyPlace(1, 6),
+                            List.of(6L)));
 
     private final SealedTargets sealed = new SealedTargets(new Secret("whsec_set", Long.MAX_VALUE));
     private final ByteBuffer key = ByteBuffer.wrap(sealed.recordKey(TARGET.key()));
@@ -39,7 +41,7 @@ class SealedTargetsTest {
         byte[] stored =
                 HexFormat.of()
                         .parseHex(
-                                "005b7420f37bfb5f3c6db7faef50dbac721bf1ab563db6a3bacbf70957fdd5c3e8f67c03d17f69d63d79957fa55ad4f0ea6eed31e75ed526a322d595ffad7c3d6067d5a92a29807a42e344c98a45c3c7f3e326a0f8d6d08b75549fbb52d4528d188b9edef1a82634c712f9462a4f7228855b53fa3d15003d0b57ba26498e77b0b5b457fb33e31d31435f79bb44be4f17d94bf8");
+                                "00b3a58d5116334283dc5e194b95a7bf49a1df3c61e970af9a6007f0ae8ad81839d1d62f9ae3fa1b9b5cf4ab7da37d992487dea09ec4939f70078e8ce46c623a77e5f9d7f32a834c96176892de1709d8bbaeff9d324390c289f1aa58f1ab661483c5daba3a11431388f89ccaefd7ee0010b87090e144afab8a82e6feb32ba1863ee61aa3fa5255fc502695cb8d757075bc414e7a3b440b3db4baafc78246e14faddf63e539");
 
         assertThat(sealed.open(key, ByteBuffer.wrap(stored))).isEqualTo(TARGET);
         assertThat(sealed.open(key, ByteBuffer.wrap(sealed.seal(TARGET)))).isEqualTo(TARGET);

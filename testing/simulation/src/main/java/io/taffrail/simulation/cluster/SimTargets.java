@@ -5,6 +5,7 @@ import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.gateway.delivery.Dispatch;
+import io.taffrail.gateway.delivery.KeyPlace;
 import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.delivery.Omission;
 import io.taffrail.gateway.delivery.Target;
@@ -252,9 +253,10 @@ final class SimTargets implements SimWebhook.Endpoints {
         }
 
         @Override
-        public void checkDrained(WebhookDelivery ofKey, int partition, Consumer<Boolean> onResult) {
+        public void checkDrained(KeyPlace place, Consumer<Boolean> onResult) {
             ledger.fail(
-                    "a key of partition %d waits for partition %d", queue.partition(), partition);
+                    "a key of partition %d waits for partition %d",
+                    queue.partition(), place.partition());
         }
 
         @Override

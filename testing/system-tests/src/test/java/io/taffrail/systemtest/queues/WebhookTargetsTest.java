@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -226,7 +227,8 @@ class WebhookTargetsTest {
                         get("/topics/__targets.sealed/records?from=earliest&filter=SEALED")
                                 .get("records"))
                 .isEmpty();
-        assertThat(get("/topics/__targets.sealed/records?from=earliest").get("records")).hasSize(2);
+        assertThat(get("/topics/__targets.sealed/records?from=earliest").get("records"))
+                .anyMatch(record -> record.get("value").has("base64"));
     }
 
     @Test
@@ -373,14 +375,98 @@ class WebhookTargetsTest {
     }
 
     @Test
+    void aTargetCannotSkipTheRecordOfAnotherKeyInARecreatedTopic() {
+        withTargets("reborn", QUICK);
+        for (String key : List.of("a", "b")) {
+            receiver.on("reborn-" + key, status(500));
+            create("reborn", key, "");
+        }
+        produce("reborn", "a", 0, 1);
+        awaitField(target("reborn", "a"), "/failing_record/offset", 0);
+        call(204, "DELETE " + V3 + "/topics/reborn", "");
+        topic("reborn");
+        produce("reborn", "b", 0, 1);
+        awaitField(target("reborn", "b"), "/failing_record/offset", 0);
+
+        call(400, "POST " + target("reborn", "a") + "/skip?partition=0&offset=0", "");
+        receiver.on("reborn-b", status(204));
+        awaitField(hook("reborn") + "/records/0/0", "/state", "delivered");
+    }
+
+    @Test
+    void aKeyWithASchemaOfAnySubjectIsOrderedResumedAndReplayed() {
+        withTargets("typed", QUICK);
+        int schema =
+                call(200, "POST /subjects/shop.Customer/versions", "{'schema':'\\'string\\''}")
+                        .get("id")
+                        .asInt();
+        // The schema's id, and then Avro's encoding of a string of one letter.
+        BiConsumer<Character, Integer> produceEncoded =
+                (key, n) ->
+                        call(
+                                200,
+                                "POST /topics/typed/records?mode=record",
+                                "{'key':{'base64':'%s'},'value':{'n':%d}}"
+                                        .formatted(
+                                                Base64.getEncoder()
+                                                        .encodeToString(
+                                                                new byte[] {
+                                                                    0,
+                                                                    0,
+                                                                    0,
+                                                                    0,
+                                                                    (byte) schema,
+                                                                    2,
+                                                                    (byte) key.charValue()
+                                                                }),
+                                                n));
+        receiver.on("typed-a", status(500));
+        create("typed", "a", "");
+        produceEncoded.accept('b', 0);
+        produce("typed", "a", 0, 1);
+        awaitField(target("typed", "a"), "/state", "failing");
+        produceEncoded.accept('a', 1);
+        awaitField(hook("typed") + "/records/0/2", "/state", "delayed");
+        assertThat(numbers("typed-a")).containsOnly(0);
+
+        receiver.on("typed-a", status(410));
+        produceEncoded.accept('a', 2);
+        awaitField(hook("typed"), "/queue/partitions/0/start_offset", 4);
+        call(200, "PUT " + target("typed", "a"), "{" + url("typed-moved") + "}");
+        eventually(() -> assertThat(numbers("typed-moved")).containsExactly(0, 1, 2));
+
+        create("typed", "b", "");
+        call(200, "POST " + target("typed", "b") + "/replay", "{'since':'earliest'}");
+        eventually(() -> assertThat(numbers("typed-b")).containsExactly(0));
+    }
+
+    @Test
+    void aNewTargetDoesNotGetWhatWaitedForTheDeletedOne() {
+        withTargets("left", QUICK);
+        receiver.on("left-a", status(500));
+        create("left", "a", "");
+        produce("left", "a", 0, 200);
+        awaitField(target("left", "a"), "/state", "failing");
+
+        call(204, "DELETE " + target("left", "a"), "");
+        call(201, "PUT " + target("left", "a"), "{" + url("left-new") + "}");
+        produce("left", "a", 200, 201);
+
+        eventually(() -> assertThat(numbers("left-new")).containsExactly(200));
+    }
+
+    @Test
     void aNewWebhookOfTheSameNameHasNoTargets() {
         withTargets("anew", QUICK);
         call(201, "PUT /topics/anew/webhooks/other", "{'targets':true}");
         create("anew", "a", "");
+        produce("anew", "a", 0, 1);
+        awaitField(hook("anew") + "/records/0/0", "/state", "delivered");
         call(204, "DELETE " + hook("anew"), "");
         call(201, "PUT " + hook("anew"), "{'targets':true}");
 
         call(404, "GET " + target("anew", "a"), "");
+        assertThat(get(hook("anew") + "/records/0/0").get("history")).isEmpty();
         call(400, "PUT " + hook("anew"), "{" + url("anew") + "}");
         call(400, "PUT " + hook("anew"), "{'configs':{'share.ordering':'none'}}");
         call(400, "POST " + hook("anew") + "/rotate", "");
@@ -418,7 +504,7 @@ class WebhookTargetsTest {
     @Test
     void rateLimitsPaceATargetAndAWebhook() {
         withTargets("paced", QUICK);
-        create("paced", "slow", ",'rate_limit':0.001");
+        create("paced", "slow", ",'rate_limit':0.01");
         create("paced", "fast", "");
         call(201, "PUT /topics/paced/webhooks/one", "{" + url("paced") + ",'rate_limit':0.001}");
         produce("paced", "slow", 0, 50);

@@ -420,9 +420,18 @@ final class WireWorkQueue implements WorkQueue {
 
     @Override
     public CompletableFuture<CallResult<Done>> rewind(List<Item> from) {
+        return toEach(Action.REWIND, from);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Done>> drop(List<Item> keys) {
+        return toEach(Action.DROP_KEY, keys);
+    }
+
+    private CompletableFuture<CallResult<Done>> toEach(Action action, List<Item> items) {
         return topic(Operation.READ, Operation.READ)
                 .thenRequest(topic ->
-                        leaders.send(QueueCommand.of(group, topic.id(), Action.REWIND, from))
+                        leaders.send(QueueCommand.of(group, topic.id(), action, items))
                                 .thenApply(results ->
                                         QueueResult.firstError(results) instanceof Rejection error
                                                 ? CallResult.failure(error)

@@ -7,6 +7,7 @@ import io.taffrail.gateway.body.JsonBody;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.clusterclient.WorkQueue.Redriven;
+import io.taffrail.gateway.delivery.TargetHealth;
 import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -16,12 +17,14 @@ import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.queue.QueueOptions;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.queue.QueueAdministration;
+import io.taffrail.gateway.rest.webhook.TargetEndpoint;
 import io.taffrail.gateway.rest.webhook.WebhookCalls;
 import io.taffrail.gateway.rest.webhook.WebhookCalls.Owned;
 import io.taffrail.gateway.webhook.DeliveryHistory;
 import io.taffrail.gateway.webhook.Targets;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.plan.Plan;
@@ -87,6 +90,36 @@ public final class RecordEndpoint {
         servlet.on("queues.resend", ofQueue(this::resend));
         servlet.on("webhooks.record", ofWebhook(this::describe));
         servlet.on("webhooks.resend", ofWebhook(this::resend));
+        servlet.on("targets.skip", TargetEndpoint.ofKey(calls, this::skip));
+    }
+
+    private void skip(TargetEndpoint.OfKey of) throws IOException, InterruptedException {
+        var _ = JsonBody.readOptional(of.request().body(), NoFields.class);
+        var _ = of.existing();
+        Webhook.Id webhook = of.request().id();
+        WebhookRecordId id = WebhookCalls.recordOfQuery(of.call());
+        var record =
+                StoredRecord.read(
+                        of.call(),
+                        webhook.topic(),
+                        id.partition(),
+                        Long.toString(id.offset()),
+                        calls.services(),
+                        _ -> List.of());
+        WorkQueue queue = calls.queue(of.call(), webhook);
+        if (!of.key().equals(record.key())
+                || orProblem(queue.inspect(record.item()).join()).state() == State.BLOCKED) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "offset %d of partition %d is not the target's next record: use the numbers of its failing_record"
+                                    .formatted(id.offset(), id.partition())));
+        }
+        boolean isSkipped = orProblem(queue.skip(id.partition(), id.offset()).join());
+        calls.workers().onSkipped(webhook, id, of.key(), isSkipped);
+        if (isSkipped) {
+            var _ = orProblem(of.targets().changeHealth(of.key(), TargetHealth::restarted));
+        }
+        send(of.call(), 200, Map.of("skipped", isSkipped));
     }
 
     private RouteServlet.Handler ofQueue(Handler handler) {

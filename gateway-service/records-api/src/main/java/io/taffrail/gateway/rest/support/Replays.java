@@ -36,6 +36,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +112,7 @@ public final class Replays {
         respond(call, start, true);
     }
 
-    private void ofTarget(OfKey of) throws IOException {
+    private void ofTarget(OfKey of) throws IOException, InterruptedException {
         if (of.existing().health().isDisabled()) {
             throw new ProblemException(
                     Problem.badRequest("the target is disabled: resume it first"));
@@ -125,11 +126,15 @@ public final class Replays {
                 since,
                 start,
                 "the target of key " + of.key());
+        Set<Long> encodings =
+                KeyEncodingScan.hashes(
+                        calls.services(), of.request().id().topic(), of.key(), start.offsets);
         // A partition that was added meanwhile has only later records.
         orProblem(
                 of.targets()
                         .rewind(
                                 of.key(),
+                                encodings,
                                 each -> each < start.offsets.size() ? start.offsets.get(each) : 0));
         // The offsets would tell a customer how much the others write.
         respond(of.call(), start, of.call().caller().scope() == null);

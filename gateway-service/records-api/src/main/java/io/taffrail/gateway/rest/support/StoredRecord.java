@@ -62,18 +62,26 @@ record StoredRecord(
             WebhookServices services,
             Function<@Nullable String, List<String>> filterOfKey)
             throws InterruptedException {
-        TopicImage topic = orProblem(services.queues().metadata().topic(path.topic()));
-        String text = path.get("offset");
-        if (topic.partition(path.partition()) == null || !text.matches("\\d{1,18}")) {
+        return read(
+                call, path.topic(), path.partition(), path.get("offset"), services, filterOfKey);
+    }
+
+    static StoredRecord read(
+            HttpCall call,
+            String name,
+            int number,
+            String text,
+            WebhookServices services,
+            Function<@Nullable String, List<String>> filterOfKey)
+            throws InterruptedException {
+        TopicImage topic = orProblem(services.queues().metadata().topic(name));
+        if (topic.partition(number) == null || !text.matches("\\d{1,18}")) {
             throw new ProblemException(
                     Problem.badRequest(
                             "partition is %d and offset is '%s': use a partition from 0 to %d, and a number"
-                                    .formatted(
-                                            path.partition(),
-                                            text,
-                                            topic.partitions().size() - 1)));
+                                    .formatted(number, text, topic.partitions().size() - 1)));
         }
-        var partition = new TopicPartition(topic.name(), path.partition());
+        var partition = new TopicPartition(topic.name(), number);
         StoredRecord found = find(services, partition, Long.parseLong(text), filterOfKey);
         TokenScope scope = call.caller().scope();
         if (found == null
@@ -87,7 +95,7 @@ record StoredRecord(
                                             topic.name(),
                                             scope == null ? "" : " of this key",
                                             text,
-                                            path.partition())));
+                                            number)));
         }
         return found;
     }

@@ -6,6 +6,8 @@ import static io.taffrail.gateway.rest.webhook.WebhookCalls.valid;
 
 import io.taffrail.gateway.access.TokenScope;
 import io.taffrail.gateway.body.JsonBody;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.TargetHealth;
 import io.taffrail.gateway.delivery.TargetHealth.State;
@@ -115,7 +117,6 @@ public final class TargetEndpoint {
         servlet.on("targets.test", ofKey(calls, this::test));
         servlet.on("targets.attempts", ofKey(calls, TargetEndpoint::attempts));
         servlet.on("targets.resume", ofKey(calls, this::resume));
-        servlet.on("targets.skip", ofKey(calls, this::skip));
     }
 
     public static RouteServlet.Handler ofKey(WebhookCalls calls, Handler handler) {
@@ -253,10 +254,9 @@ public final class TargetEndpoint {
                                                         "This deletes the target of key %s with its secret. Records that it has not received are finished without a delivery."
                                                                 .formatted(of.key),
                                                         true))));
-        var _ = orProblem(of.targets.change(of.key, _ -> null));
+        CallResult<Done> result = of.targets.delete(of.key);
         of.request.outlet().forgetAttempts(of.key);
-        // If this fails, a failing record is finished at its next retry.
-        var _ = of.targets.wake(of.key);
+        var _ = orProblem(result);
         of.call().empty(204);
     }
 
@@ -301,32 +301,6 @@ public final class TargetEndpoint {
         Target after = of.change(now -> now.with(now.health().enabled().restarted()));
         orProblem(of.targets.wake(of.key));
         send(of.call(), 200, view(after));
-    }
-
-    private void skip(OfKey of) throws IOException {
-        WebhookRecordId record = WebhookCalls.recordOfQuery(of.call());
-        var _ = JsonBody.readOptional(of.request.body(), NoFields.class);
-        TargetHealth health = of.existing().health();
-        // This also keeps a browser token from skipping the record of another key.
-        if (health.isDisabled()
-                || health.failure() == null
-                || !record.equals(health.failure().record())) {
-            throw new ProblemException(
-                    Problem.badRequest(
-                            health.isDisabled()
-                                    ? "the target is disabled: resume it first"
-                                    : "offset %d of partition %d is not the target's failing_record: read the target again"
-                                            .formatted(record.offset(), record.partition())));
-        }
-        Webhook.Id id = of.request.id();
-        boolean isSkipped =
-                orProblem(
-                        calls.queue(of.call(), id)
-                                .skip(record.partition(), record.offset())
-                                .join());
-        workers.onSkipped(id, record, of.key, isSkipped);
-        var _ = orProblem(of.targets.changeHealth(of.key, TargetHealth::restarted));
-        send(of.call(), 200, Map.of("skipped", isSkipped));
     }
 
     private int activeSecrets(Target target) {

@@ -22,6 +22,9 @@ record TargetRequest(
         @Nullable Map<String, String> headers,
         @JsonProperty("rate_limit") @Nullable Double rateLimit) {
 
+    /** Retention waits for a target, so its owner must not be able to stop it. */
+    private static final double RATE_LIMIT_MIN = 0.01;
+
     /**
      * The target afterwards, which is enabled.
      *
@@ -63,11 +66,20 @@ record TargetRequest(
                                 ? base.filter()
                                 : QueueOptions.conditions(filter),
                         OwnHeaders.after(base.headers(), base.url(), headers, address),
-                        rateLimit == null ? base.rateLimit() : QueueOptions.rateLimit(rateLimit),
+                        rateLimit == null ? base.rateLimit() : validRate(rateLimit),
                         base.health());
         // Repeating the same request must not keep a dead target from being disabled.
         return after.with(
                 after.equals(base) ? base.health().enabled() : base.health().enabled().restarted());
+    }
+
+    private static double validRate(double requested) {
+        if (requested > 0 && requested < RATE_LIMIT_MIN) {
+            throw new IllegalArgumentException(
+                    "\"rate_limit\" is %s, but a target needs at least %s records per second: raise it, or delete the target"
+                            .formatted(requested, RATE_LIMIT_MIN));
+        }
+        return QueueOptions.rateLimit(requested);
     }
 
     @Override

@@ -59,6 +59,10 @@ public final class WebhookCalls {
         this.bodies = bodies;
     }
 
+    public WebhookWorkers workers() {
+        return workers;
+    }
+
     public WebhookServices services() {
         return workers.services();
     }
@@ -158,7 +162,7 @@ public final class WebhookCalls {
     }
 
     /** The record that a request to skip names. */
-    static WebhookRecordId recordOfQuery(HttpCall call) {
+    public static WebhookRecordId recordOfQuery(HttpCall call) {
         String partition = call.query("partition", "");
         String offset = call.query("offset", "");
         if (!partition.matches("\\d{1,9}") || !offset.matches("\\d{1,18}")) {
