@@ -456,6 +456,24 @@ class WebhookTargetsTest {
     }
 
     @Test
+    void largeRecordsOfHangingTargetsLeaveRoomForTheOthers() {
+        withTargets("large", "'configs':{'share.record.lock.duration.ms':60000}");
+        create("large", "good", "");
+        for (int key = 0; key < 100; key++) {
+            receiver.on("large-" + key, (_, _) -> {});
+            create("large", Integer.toString(key), "");
+            call(
+                    201,
+                    "POST /topics/large/records?key=" + key,
+                    "{'text':'%s'}".formatted("x".repeat(500_000)));
+        }
+        produce("large", "good", 0, 5);
+
+        eventually(() -> assertThat(numbers("large-good")).isEqualTo(range(0, 5)));
+        call(204, "DELETE " + hook("large"), "");
+    }
+
+    @Test
     void aNewWebhookOfTheSameNameHasNoTargets() {
         withTargets("anew", QUICK);
         call(201, "PUT /topics/anew/webhooks/other", "{'targets':true}");
