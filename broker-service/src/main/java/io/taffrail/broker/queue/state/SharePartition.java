@@ -348,14 +348,21 @@ public final class SharePartition {
         return QueueResult.DONE;
     }
 
-    /** Finishes the key's records before the frontier. Their locks end. */
+    /**
+     * Finishes the key's records before the frontier. Their locks end. It must be repeated if the
+     * keys of some records have not been read yet.
+     */
     public QueueResult dropKey(long key) {
         runs.ofKey(key).stream().filter(run -> run.state != State.ARCHIVING).forEach(runs::remove);
         if (runs.backlogs.of(key) instanceof Backlogs.Backlog backlog) {
             runs.backlogs.advance(backlog, frontier, frontier);
         }
         hasChanged = true;
-        return QueueResult.DONE;
+        return runs.withUnknownKey.isEmpty()
+                ? QueueResult.DONE
+                : QueueResult.failed(
+                        ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+                        "the queue has not read the keys of its records since it was loaded");
     }
 
     /**

@@ -175,6 +175,20 @@ class KeyBacklogTest {
     }
 
     @Test
+    void aKeyIsDroppedOnlyWhenTheKeysOfAllRecordsAreKnown() {
+        append(1, 3);
+        fail(fetch(1).getFirst());
+        reload();
+
+        assertThat(state.dropKey(1)).isNotEqualTo(QueueResult.DONE);
+        assertThat(fetch(1)).isEmpty();
+        assertThat(state.dropKey(1)).isEqualTo(QueueResult.DONE);
+        append(1, 1);
+
+        assertThat(drain()).containsExactly(3L);
+    }
+
+    @Test
     void aQueueThatLosesItsOrderingRepeatsRecordsInsteadOfSkippingThem() {
         append(1, 3);
         append(2, 1);

@@ -60,6 +60,9 @@ public final class TargetDispatcher implements Dispatch {
 
         @Nullable Target target(String key);
 
+        /** Whether a target of the key was deleted at or after that {@link #nowMs}. */
+        boolean isDeletedSince(String key, long sinceMs);
+
         /**
          * @return cancels the request, whose result is still passed
          */
@@ -219,6 +222,11 @@ public final class TargetDispatcher implements Dispatch {
         Target target = ports.target(key);
         if (target == null) {
             omit(delivery, Omission.NO_TARGET);
+            return false;
+        }
+        if (ports.isDeletedSince(key, delivery.lockedMs())) {
+            // Only the queue knows whether the deletion has finished the record.
+            settle(delivery, Settlement.RETURN);
             return false;
         }
         if (target.health().isDisabled()

@@ -76,6 +76,11 @@ final class TargetPorts implements TargetDispatcher.Ports {
     }
 
     @Override
+    public boolean isDeletedSince(String key, long sinceMs) {
+        return targets.isDeletedSince(key, sinceMs);
+    }
+
+    @Override
     public Runnable send(Target target, Message message, Consumer<Attempt> onResult) {
         return worker.request(message, () -> outlet.send(target, message), onResult)::interrupt;
     }

@@ -9,6 +9,7 @@ import io.taffrail.gateway.delivery.TargetHealth.State;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.KeyHash;
@@ -22,7 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
@@ -40,6 +43,11 @@ public final class Targets {
 
     private static final int STORES_MAX = 32;
     private static final int CHANGES_MAX = 64;
+    private static final long DROP_MS = 15_000;
+    private static final long DROP_RETRY_NS = 100_000_000;
+
+    /** Longer than a locked record waits for its request. */
+    private static final long DELETION_KEPT_MS = 600_000;
 
     /** The versions before and after a change. */
     public record Changed(@Nullable Target before, @Nullable Target after) {}
@@ -51,6 +59,7 @@ public final class Targets {
     private final DeliveryLog log;
     private final List<ReentrantLock> changing =
             Stream.generate(ReentrantLock::new).limit(CHANGES_MAX).toList();
+    private final Map<String, Long> deletedMs = new ConcurrentHashMap<>();
     private final Semaphore stores = new Semaphore(STORES_MAX);
 
     /** A second rewind would repeat the records that the first has begun to send. */
@@ -94,10 +103,25 @@ public final class Targets {
                                                 : CallResult.of(Done.DONE)));
     }
 
+    /** Whether a target of the key was deleted at or after that monotonic time. */
+    boolean isDeletedSince(String key, long sinceMs) {
+        return deletedMs.get(key) instanceof Long ms && ms >= sinceMs;
+    }
+
     private CallResult<Done> dropRecordsOf(Target deleted) {
         List<Item> items = items(deleted, Set.of(), _ -> -1);
+        long endMs = services.monotonicMs() + DROP_MS;
         CallResult<Done> result =
                 items.isEmpty() ? CallResult.of(Done.DONE) : queue.drop(items).join();
+        while (result.fold(
+                        _ -> false, why -> why.reason() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)
+                && services.monotonicMs() < endMs) {
+            LockSupport.parkNanos(DROP_RETRY_NS);
+            result = queue.drop(items).join();
+        }
+        long nowMs = services.monotonicMs();
+        deletedMs.values().removeIf(ms -> nowMs - ms > DELETION_KEPT_MS);
+        deletedMs.put(deleted.key(), nowMs);
         return result.fold(
                 CallResult::of,
                 why ->

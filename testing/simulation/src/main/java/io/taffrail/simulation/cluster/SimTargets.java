@@ -219,6 +219,11 @@ final class SimTargets implements SimWebhook.Endpoints {
         }
 
         @Override
+        public boolean isDeletedSince(String key, long sinceMs) {
+            return false;
+        }
+
+        @Override
         public Runnable send(Target target, Message message, Consumer<Attempt> onResult) {
             Violation.require(inFlight.add(target.key()), "a target gets two requests at once");
             Attempt attempt = respond(target, message);

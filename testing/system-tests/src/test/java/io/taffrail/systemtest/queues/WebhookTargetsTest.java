@@ -474,6 +474,24 @@ class WebhookTargetsTest {
     }
 
     @Test
+    void aNewTargetDoesNotGetWhatWasLockedForTheDeletedOne() {
+        withTargets("locked", "'rate_limit':0.5");
+        List<String> keys = List.of("a", "b", "c");
+        keys.forEach(key -> create("locked", key, ""));
+        call(
+                200,
+                "POST /topics/locked/records?mode=record",
+                "[{'key':'a','value':{'n':0}},{'key':'b','value':{'n':0}},{'key':'c','value':{'n':0}}]");
+        awaitField(hook("locked") + "/records/0/2", "/state", "in_flight");
+
+        call(204, "DELETE " + target("locked", "c"), "");
+        call(201, "PUT " + target("locked", "c"), "{" + url("locked-new") + "}");
+        produce("locked", "c", 1, 2);
+
+        eventually(() -> assertThat(numbers("locked-new")).containsExactly(1));
+    }
+
+    @Test
     void aNewWebhookOfTheSameNameHasNoTargets() {
         withTargets("anew", QUICK);
         call(201, "PUT /topics/anew/webhooks/other", "{'targets':true}");
