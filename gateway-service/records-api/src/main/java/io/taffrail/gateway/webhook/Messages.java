@@ -1,5 +1,8 @@
 package io.taffrail.gateway.webhook;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.delivery.WebhookRecordId;
@@ -23,9 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Turns the records of one partition into the content of requests. Not thread-safe. */
 final class Messages {

@@ -3,6 +3,7 @@ package io.taffrail.gateway.webhook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.gateway.delivery.KeyPlace;
+import io.taffrail.gateway.delivery.Target;
 import io.taffrail.gateway.delivery.TargetHealth;
 import io.taffrail.gateway.delivery.TargetHealth.Failure;
 import io.taffrail.gateway.delivery.TargetHealth.Missed;
@@ -11,7 +12,6 @@ import io.taffrail.kernel.access.Webhook.Secret;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
-import io.taffrail.gateway.delivery.Target;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;

@@ -1,10 +1,10 @@
 package io.taffrail.simulation.cluster;
 
+import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
-import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.delivery.Dispatch;
 import io.taffrail.gateway.delivery.Dispatcher;
 import io.taffrail.gateway.delivery.Message;

@@ -1,5 +1,7 @@
 package io.taffrail.simulation.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.taffrail.simulation.BugHunt;
 import io.taffrail.simulation.MutantLoader;
 import io.taffrail.simulation.MutantLoader.Behaviour;
@@ -8,8 +10,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Under any faults, each target gets all records of its key, in order, and no others. */
 class TargetSimulationTest {

@@ -1,13 +1,13 @@
 package io.taffrail.gateway.rest.webhook;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.taffrail.gateway.delivery.Target;
 import io.taffrail.gateway.delivery.TargetHealth;
 import io.taffrail.gateway.queue.QueueOptions;
 import io.taffrail.gateway.webhook.AllowList;
 import io.taffrail.gateway.webhook.OwnHeaders;
 import io.taffrail.gateway.webhook.WebhookSecrets;
 import io.taffrail.kernel.access.Webhook.Secret;
-import io.taffrail.gateway.delivery.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

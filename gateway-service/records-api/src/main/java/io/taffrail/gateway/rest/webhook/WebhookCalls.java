@@ -1,5 +1,7 @@
 package io.taffrail.gateway.rest.webhook;
 
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.clusterclient.WorkQueue;
@@ -25,8 +27,6 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
-
-import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 /** The steps that the routes of webhooks, of their targets and of their records share. */
 public final class WebhookCalls {
