@@ -260,7 +260,7 @@ class ReaderCheckerTest {
                                 reader,
                                 0,
                                 offset,
-                                "key-" + offset % 2,
+                                "key-0-" + offset % 2,
                                 client(offset) + ":" + offset,
                                 ++nowNs))
                 .toList();
