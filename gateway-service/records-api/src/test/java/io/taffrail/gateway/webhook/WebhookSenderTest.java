@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class WebhookSenderTest {
@@ -66,49 +65,6 @@ class WebhookSenderTest {
     @Test
     void aConnectionThatClosesDuringTheBodyDeliversNothing() throws IOException {
         assertThat(send(16 << 20, "").outcome()).isEqualTo(AttemptOutcome.OVERLOADED);
-    }
-
-    @Test
-    void aRecordsValidTraceIsSentWithItsRequest() throws IOException {
-        String parent = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
-        List<String> received = new CopyOnWriteArrayList<>();
-        var server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    var headers = exchange.getRequestHeaders();
-                    received.add(
-                            headers.getFirst("traceparent") + " " + headers.getFirst("tracestate"));
-                    exchange.sendResponseHeaders(204, -1);
-                    exchange.close();
-                });
-        server.start();
-        String origin = "http://127.0.0.1:" + server.getAddress().getPort();
-        try (var sender =
-                new WebhookSender(
-                        new AllowList(List.of(origin)),
-                        _ -> List.of(LOOPBACK),
-                        1,
-                        Clock.system())) {
-            for (String record :
-                    List.of(
-                            "{'value':1,'headers':{'traceparent':'%s','tracestate':'a=1'}}",
-                            "{'value':1,'headers':{'traceparent':'%s','tracestate':'a=1\\r\\nb: 2'}}",
-                            "{'value':{'headers':{'traceparent':'%s'}},'headers':{'traceparent':'own'}}")) {
-                byte[] body = record.formatted(parent).replace('\'', '"').getBytes(US_ASCII);
-                sender.send(
-                        new WebhookSender.Endpoint(
-                                URI.create(origin),
-                                List.of(WebhookSecrets.generate()),
-                                Map.of(),
-                                true),
-                        new Message("id", null, body));
-            }
-        } finally {
-            server.stop(0);
-        }
-
-        assertThat(received).containsExactly(parent + " a=1", parent + " null", "null null");
     }
 
     @Test

@@ -492,6 +492,28 @@ class WebhookTargetsTest {
     }
 
     @Test
+    void aRecordsValidTraceIsSentWithItsRequest() {
+        String parent = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
+        topic("traced");
+        call(201, "PUT " + hook("traced"), "{" + url("traced") + "}");
+        for (String record :
+                List.of(
+                        "{'key':'a','value':1,'headers':{'traceparent':'%s','tracestate':'a=1'}}",
+                        "{'key':'a','value':1,'headers':{'traceparent':'%s','tracestate':'a=1\\r\\nb: 2'}}",
+                        "{'key':'a','value':{'headers':{'traceparent':'%s'}},'headers':{'traceparent':'own'}}")) {
+            call(200, "POST /topics/traced/records?mode=record", record.formatted(parent));
+        }
+
+        eventually(() ->
+                assertThat(receiver.requests("traced"))
+                        .extracting(each ->
+                                each.headers().getFirst("traceparent")
+                                        + " "
+                                        + each.headers().getFirst("tracestate"))
+                        .containsExactlyInAnyOrder(parent + " a=1", parent + " null", "null null"));
+    }
+
+    @Test
     void aNewWebhookOfTheSameNameHasNoTargets() {
         withTargets("anew", QUICK);
         call(201, "PUT /topics/anew/webhooks/other", "{'targets':true}");

@@ -574,8 +574,8 @@ class WebhookTest {
                             "padding",
                             body("invalid", ",'concurrency':0"),
                             "1 to 256",
-                            body("invalid", ",'headers':{}"),
-                            "Unrecognized field: headers",
+                            body("invalid", ",'heders':{}"),
+                            "Unrecognized field: heders",
                             body("invalid", ",'configs':{'share.ordering':'all'}"),
                             "share.ordering")
                     .forEach((body, remedy) ->
