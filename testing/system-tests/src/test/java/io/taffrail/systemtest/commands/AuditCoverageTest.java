@@ -22,7 +22,7 @@ class AuditCoverageTest {
      */
     private static final Pattern DATA_ROUTES =
             Pattern.compile(
-                    "(?!DELETE .*/queues/|POST .*/dismiss$)\\w+ /(topics|consumers|compatibility)/.*|POST /(tokens|transactions|(subjects|inbound)/[^/]+)|\\w+ /ui/v1/(sql|session|topics/.*/follow)|POST /v3/.*/records(:batch)?");
+                    "(?!DELETE .*/queues/|POST .*/dismiss$|POST .*/(queues|webhooks)/[^/]+/replay$)\\w+ /(topics|consumers|compatibility)/.*|POST /(tokens|transactions|(subjects|inbound)/[^/]+)|\\w+ /ui/v1/(sql|session|topics/.*/follow)|POST /v3/.*/records(:batch)?");
 
     @Test
     void everyAdministrativeRouteIsAudited() {
