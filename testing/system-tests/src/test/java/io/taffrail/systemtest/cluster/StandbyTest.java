@@ -181,9 +181,17 @@ class StandbyTest {
             awaitCurrent(standby);
             load.awaitProgress(records);
             load.lose();
+            // The topic's delivery log has a line of its own.
+            String ofOrders =
+                    standby.run("mirror promote --force --dry-run --topics orders --format json")
+                            .lines()
+                            .filter(line -> line.startsWith("{\"topic\":\"orders\""))
+                            .findFirst()
+                            .orElseThrow();
             completeMs =
                     Instant.parse(
-                                    standby.json("mirror promote --force --dry-run --topics orders")
+                                    JsonMapper.shared()
+                                            .readTree(ofOrders)
                                             .path("copied_up_to")
                                             .asString())
                             .toEpochMilli();
