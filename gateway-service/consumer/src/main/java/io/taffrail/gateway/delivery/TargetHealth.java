@@ -43,7 +43,7 @@ public record TargetHealth(
     }
 
     /**
-     * @param record null if the next attempt starts anew, because something was changed
+     * @param record null if the next attempt starts over, because something was changed
      * @param sinceMs when the record first failed
      */
     public record Failure(@Nullable WebhookRecordId record, long sinceMs, String problem) {}
@@ -84,7 +84,7 @@ public record TargetHealth(
         return new TargetHealth(failure, true, missed, backlog, encodings);
     }
 
-    /** It stays failing until a request succeeds, but its delays and its deadline start anew. */
+    /** It stays failing until a request succeeds, but its delays and its deadline start over. */
     public TargetHealth restarted() {
         return failure == null ? this : with(new Failure(null, failure.sinceMs, failure.problem));
     }

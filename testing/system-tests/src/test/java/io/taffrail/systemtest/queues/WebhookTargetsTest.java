@@ -515,19 +515,19 @@ class WebhookTargetsTest {
 
     @Test
     void aNewWebhookOfTheSameNameHasNoTargets() {
-        withTargets("anew", QUICK);
-        call(201, "PUT /topics/anew/webhooks/other", "{'targets':true}");
-        create("anew", "a", "");
-        produce("anew", "a", 0, 1);
-        awaitField(hook("anew") + "/records/0/0", "/state", "delivered");
-        call(204, "DELETE " + hook("anew"), "");
-        call(201, "PUT " + hook("anew"), "{'targets':true}");
+        withTargets("redo", QUICK);
+        call(201, "PUT /topics/redo/webhooks/other", "{'targets':true}");
+        create("redo", "a", "");
+        produce("redo", "a", 0, 1);
+        awaitField(hook("redo") + "/records/0/0", "/state", "delivered");
+        call(204, "DELETE " + hook("redo"), "");
+        call(201, "PUT " + hook("redo"), "{'targets':true}");
 
-        call(404, "GET " + target("anew", "a"), "");
-        assertThat(get(hook("anew") + "/records/0/0").get("history")).isEmpty();
-        call(400, "PUT " + hook("anew"), "{" + url("anew") + "}");
-        call(400, "PUT " + hook("anew"), "{'configs':{'share.ordering':'none'}}");
-        call(400, "POST " + hook("anew") + "/rotate", "");
+        call(404, "GET " + target("redo", "a"), "");
+        assertThat(get(hook("redo") + "/records/0/0").get("history")).isEmpty();
+        call(400, "PUT " + hook("redo"), "{" + url("redo") + "}");
+        call(400, "PUT " + hook("redo"), "{'configs':{'share.ordering':'none'}}");
+        call(400, "POST " + hook("redo") + "/rotate", "");
     }
 
     @Test
