@@ -41,6 +41,7 @@ public final class ControllerHandlers {
                 new ReportReplicasHandler(proposer),
                 new ChangeTiersHandler(proposer),
                 new ChangeLossesHandler(proposer),
+                new ChangeErasuresHandler(proposer),
                 new ChangeQueuesHandler(proposer),
                 new BrokerHeartbeatHandler(proposer, watch),
                 new AlterPartitionHandler(proposer),

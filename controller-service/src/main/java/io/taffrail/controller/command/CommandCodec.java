@@ -5,6 +5,7 @@ import io.taffrail.controller.command.ControllerCommand.AllocateProducerIds;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.AlterPartitions;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
+import io.taffrail.controller.command.ControllerCommand.ChangeErasures;
 import io.taffrail.controller.command.ControllerCommand.ChangeLosses;
 import io.taffrail.controller.command.ControllerCommand.ChangeQueues;
 import io.taffrail.controller.command.ControllerCommand.ChangeTiers;
@@ -27,6 +28,8 @@ import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.ErasureReport;
+import io.taffrail.kernel.metadata.ErasureRequest;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import io.taffrail.kernel.metadata.Loss;
@@ -162,6 +165,11 @@ public final class CommandCodec {
                 out.list(c.added(), loss -> loss.write(out));
                 out.list(c.dismissed(), key -> key.write(out));
             }
+            case ChangeErasures c -> {
+                out.u8(36);
+                out.list(c.started(), request -> request.write(out));
+                out.list(c.reports(), report -> report.write(out));
+            }
             case ChangeQueues c -> {
                 out.u8(34);
                 out.list(c.changes(), change -> change.write(out));
@@ -211,6 +219,10 @@ public final class CommandCodec {
             case 15 -> new ReassignPartitions(in.bool(), in.list(() -> readReassignment(in)));
             case 17 -> new CreateCluster((short) in.integer());
             case 27 -> new ChangeTiers(in.integer(), in.list(() -> TierChange.read(in)));
+            case 36 ->
+                    new ChangeErasures(
+                            in.list(() -> ErasureRequest.read(in)),
+                            in.list(() -> ErasureReport.read(in)));
             case 34 -> new ChangeQueues(in.list(() -> QueueChange.read(in)));
             case 30 ->
                     new ChangeLosses(

@@ -8,6 +8,8 @@ import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.ErasureReport;
+import io.taffrail.kernel.metadata.ErasureRequest;
 import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.QueueChange;
@@ -197,6 +199,15 @@ public sealed interface ControllerCommand {
         public ChangeLosses {
             added = List.copyOf(added);
             dismissed = List.copyOf(dismissed);
+        }
+    }
+
+    /** Any such command also reviews the progress of all erasures. */
+    record ChangeErasures(List<ErasureRequest> started, List<ErasureReport> reports)
+            implements ControllerCommand {
+        public ChangeErasures {
+            started = List.copyOf(started);
+            reports = List.copyOf(reports);
         }
     }
 

@@ -5,6 +5,7 @@ import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
+import io.taffrail.controller.command.ControllerCommand.ChangeErasures;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.kernel.config.BackupConfigs;
@@ -14,10 +15,12 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.Erasure;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.ErasureRecorded;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicQueues;
@@ -41,7 +44,13 @@ final class BackupRules {
      * replaces a user's passwords by deleting them first.
      */
     static Decision<MetadataEvent, CommandReply> importMetadata(
-            MetadataImage image, ImportMetadata command) {
+            MetadataImage image, ImportMetadata command, long index, long nowMs) {
+        if (image.rulesLevel() >= RulesLevels.ERASURES
+                && command.events().size() == 1
+                && command.events().getFirst() instanceof ErasureRecorded(Erasure copied)) {
+            return ErasureRules.change(
+                    image, new ChangeErasures(List.of(copied.request()), List.of()), index, nowMs);
+        }
         List<MetadataEvent> events = new ArrayList<>();
         Set<String> replaced = new HashSet<>();
         for (MetadataEvent event : command.events()) {

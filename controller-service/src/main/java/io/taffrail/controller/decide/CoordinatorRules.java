@@ -88,6 +88,7 @@ final class CoordinatorRules {
                     MetadataEvent.RecoveryEvent _,
                     MetadataEvent.TierChanged _,
                     MetadataEvent.LossChanged _,
+                    MetadataEvent.ErasureEvent _,
                     MetadataEvent.ProducerIdsAllocated _ ->
                     false;
         };

@@ -12,6 +12,7 @@ import io.taffrail.controller.command.ControllerCommand.AlterPartitions;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
 import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
+import io.taffrail.controller.command.ControllerCommand.ChangeErasures;
 import io.taffrail.controller.command.ControllerCommand.ChangeLosses;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.ChangeQueues;
@@ -93,6 +94,7 @@ public final class Decider {
             case ReportReplicas c -> ReplicaReportRules.apply(image, c);
             case ChangeTiers c -> TierRules.change(image, c);
             case ChangeLosses c -> LossRules.change(image, c);
+            case ChangeErasures c -> ErasureRules.change(image, c, index, stamp.nowMs());
             case ChangeQueues c -> TopicQueueRules.change(image, c, index);
             case AllocateProducerIds c -> allocateProducerIds(image, c, stamp.nowMs());
             case ElectLeaders c -> RequestedElections.elect(image, c);
@@ -107,7 +109,7 @@ public final class Decider {
                     AccountRules.revokingDerivedKeys(
                             image, UserRules.changeApiKey(image, c, stamp.nowMs()));
             case ChangeAccess c -> AccountRules.change(image, c.change(), stamp.nowMs());
-            case ImportMetadata c -> BackupRules.importMetadata(image, c);
+            case ImportMetadata c -> BackupRules.importMetadata(image, c, index, stamp.nowMs());
             case ChangeQuotas c -> QuotaRules.change(image, c);
         };
     }

@@ -8,6 +8,7 @@ import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AccessCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
+import io.taffrail.controller.command.ControllerCommand.ChangeErasures;
 import io.taffrail.controller.command.ControllerCommand.ChangeLosses;
 import io.taffrail.controller.command.ControllerCommand.ChangeQueues;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
@@ -266,6 +267,9 @@ public final class FeatureRules {
         }
         if (TierSettingsRules.needsLevel(command)) {
             return RulesLevels.TIERED_STORAGE;
+        }
+        if (command instanceof ChangeErasures) {
+            return RulesLevels.ERASURES;
         }
         if (command instanceof ChangeLosses) {
             return RulesLevels.UNREAD_RECORDS;

@@ -123,6 +123,7 @@ final class TierSettingsRules {
                         wasTiered
                                 ? Optional.empty()
                                 : CompactionHistory.tieringRejection(image, topic, after))
+                .or(() -> ErasureRules.tieringRejection(image, topic))
                 .or(() ->
                         aboveTotal(
                                 after,

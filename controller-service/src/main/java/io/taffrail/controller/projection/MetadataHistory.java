@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -56,33 +57,35 @@ final class MetadataHistory {
         var history = new ArrayList<HistoryEvent>(entry.events().size());
         MetadataImage image = before;
         for (MetadataEvent event : entry.events()) {
-            Description description = describe(event, image);
+            List<Description> descriptions =
+                    event instanceof MetadataEvent.ErasureEvent erasure
+                            ? ErasureHistory.describe(erasure, image)
+                            : Stream.ofNullable(describe(event, image)).toList();
             image = image.evolve(event, entry.index());
-            if (description == null) {
-                continue;
+            for (Description description : descriptions) {
+                history.add(
+                        new HistoryEvent(
+                                HistoryEvent.id(entry.index(), history.size()),
+                                entry.index(),
+                                entry.timeMs(),
+                                description.kind(),
+                                description.resourceType(),
+                                truncated(description.resourceName(), NAME_MAX),
+                                description.topic() == null
+                                        ? null
+                                        : truncated(description.topic(), TOPIC_MAX),
+                                description.nodeId(),
+                                truncated(entry.principal(), PRINCIPAL_MAX),
+                                description.reason(),
+                                json(description.before()),
+                                json(description.after())));
             }
-            history.add(
-                    new HistoryEvent(
-                            HistoryEvent.id(entry.index(), history.size()),
-                            entry.index(),
-                            entry.timeMs(),
-                            description.kind(),
-                            description.resourceType(),
-                            truncated(description.resourceName(), NAME_MAX),
-                            description.topic() == null
-                                    ? null
-                                    : truncated(description.topic(), TOPIC_MAX),
-                            description.nodeId(),
-                            truncated(entry.principal(), PRINCIPAL_MAX),
-                            description.reason(),
-                            json(description.before()),
-                            json(description.after())));
         }
         return history;
     }
 
     /** A value that is too long for its column would stop the projection. */
-    private static String truncated(String text, int lengthMax) {
+    static String truncated(String text, int lengthMax) {
         return text.length() <= lengthMax ? text : text.substring(0, lengthMax - 1) + "…";
     }
 
@@ -181,6 +184,8 @@ final class MetadataHistory {
             case LossChanged e -> loss(e, image);
             // Uploads are too frequent for the history.
             case MetadataEvent.TierChanged _ -> null;
+            case MetadataEvent.ErasureEvent _ ->
+                    throw new IllegalArgumentException("several descriptions: " + event);
             case RecoveryRestored _, UncleanEpochRestored _ ->
                     throw new IllegalArgumentException("only snapshots have " + event);
         };

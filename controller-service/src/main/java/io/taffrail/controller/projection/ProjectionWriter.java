@@ -211,7 +211,8 @@ public final class ProjectionWriter {
                 case FeatureLevelChanged _ -> {}
                 case MetadataEvent.RecoveryEvent _,
                         MetadataEvent.TierChanged _,
-                        MetadataEvent.LossChanged _ -> {}
+                        MetadataEvent.LossChanged _,
+                        MetadataEvent.ErasureEvent _ -> {}
                 // The database omits users, because its readers need not know them.
                 case MetadataEvent.AccessEvent _ -> {}
             }

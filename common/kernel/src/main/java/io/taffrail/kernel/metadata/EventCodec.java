@@ -4,6 +4,9 @@ import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.ClusterCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.ErasureForgotten;
+import io.taffrail.kernel.metadata.MetadataEvent.ErasureProgressed;
+import io.taffrail.kernel.metadata.MetadataEvent.ErasureRecorded;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.LossChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
@@ -124,6 +127,20 @@ public final class EventCodec {
                 e.key().write(out);
                 e.report().write(out);
             }
+            case ErasureRecorded e -> {
+                out.u8(46);
+                e.erasure().write(out);
+            }
+            case ErasureProgressed e -> {
+                out.u8(47);
+                out.number(e.sequence());
+                e.progress().write(out);
+            }
+            case ErasureForgotten e -> {
+                out.u8(48);
+                out.number(e.sequence());
+                out.list(e.topicIds(), out::uuid);
+            }
             case TierChanged e -> {
                 out.u8(41);
                 out.uuid(e.topicId());
@@ -183,6 +200,9 @@ public final class EventCodec {
             case 40 -> new UncleanEpochRestored(in.uuid(), in.integer(), in.integer());
             case 41 -> new TierChanged(in.uuid(), in.integer(), TierImage.read(in));
             case 45 -> new LossChanged(Loss.Key.read(in), LossReport.read(in));
+            case 46 -> new ErasureRecorded(Erasure.read(in));
+            case 47 -> new ErasureProgressed(in.number(), ErasureProgress.read(in));
+            case 48 -> new ErasureForgotten(in.number(), in.list(in::uuid));
             default -> throw unknown("event", tag);
         };
     }

@@ -84,6 +84,7 @@ public final class ImageCodec {
                 .forEach((key, tier) ->
                         events.add(new TierChanged(key.topicId(), key.partition(), tier)));
         image.losses().forEach((key, report) -> events.add(new LossChanged(key, report)));
+        events.addAll(image.erasures().events());
         for (ConfigResource resource : image.configuredResources()) {
             image.configs(resource)
                     .forEach((key, value) -> events.add(new ConfigChanged(resource, key, value)));

@@ -62,6 +62,20 @@ public sealed interface MetadataEvent {
      */
     record LossChanged(Loss.Key key, LossReport report) implements TopicEvent {}
 
+    /** An event that affects only the {@link ErasuresImage}. */
+    sealed interface ErasureEvent extends TopicEvent {}
+
+    record ErasureRecorded(Erasure erasure) implements ErasureEvent {}
+
+    record ErasureProgressed(long sequence, ErasureProgress progress) implements ErasureEvent {}
+
+    /** Removes an erasure with its key digests. Those topics remember only its sequence. */
+    record ErasureForgotten(long sequence, List<UUID> topicIds) implements ErasureEvent {
+        public ErasureForgotten {
+            topicIds = List.copyOf(topicIds);
+        }
+    }
+
     /**
      * One setting of one resource.
      *

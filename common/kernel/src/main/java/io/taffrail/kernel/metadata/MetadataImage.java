@@ -188,6 +188,10 @@ public final class MetadataImage {
         return topics.losses();
     }
 
+    public ErasuresImage erasures() {
+        return topics.erasures();
+    }
+
     public @Nullable NodeImage node(int id) {
         return nodes.node(id);
     }

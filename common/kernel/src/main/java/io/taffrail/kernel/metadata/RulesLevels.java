@@ -30,6 +30,9 @@ public record RulesLevels(short min, short max) {
      */
     public static final short TARGETS = 12;
 
+    /** From this level on, keys can be erased. */
+    public static final short ERASURES = 12;
+
     // The levels below read stored data: a controller decides each logged command again, by the
     // rules of the level that its log had. Brokers and gateways must not use them.
 

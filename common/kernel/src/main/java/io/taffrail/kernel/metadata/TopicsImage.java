@@ -1,6 +1,7 @@
 package io.taffrail.kernel.metadata;
 
 import io.taffrail.kernel.fault.Invariant;
+import io.taffrail.kernel.metadata.MetadataEvent.ErasureEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.LossChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionsAdded;
@@ -29,7 +30,8 @@ final class TopicsImage {
                     HashTreePMap.empty(),
                     0,
                     TreePMap.empty(),
-                    TreePMap.empty());
+                    TreePMap.empty(),
+                    ErasuresImage.EMPTY);
 
     private final TreePMap<String, TopicImage> topics;
     private final PMap<UUID, String> namesById;
@@ -38,6 +40,7 @@ final class TopicsImage {
     private final long partitionCount;
     private final TreePMap<Key, TierImage> tiers;
     private final TreePMap<Loss.Key, LossReport> losses;
+    private final ErasuresImage erasures;
 
     private TopicsImage(
             TreePMap<String, TopicImage> topics,
@@ -45,13 +48,15 @@ final class TopicsImage {
             PMap<String, String> namesByCollisionKey,
             long partitionCount,
             TreePMap<Key, TierImage> tiers,
-            TreePMap<Loss.Key, LossReport> losses) {
+            TreePMap<Loss.Key, LossReport> losses,
+            ErasuresImage erasures) {
         this.topics = topics;
         this.namesById = namesById;
         this.namesByCollisionKey = namesByCollisionKey;
         this.partitionCount = partitionCount;
         this.tiers = tiers;
         this.losses = losses;
+        this.erasures = erasures;
     }
 
     @Nullable TopicImage topic(String name) {
@@ -73,6 +78,10 @@ final class TopicsImage {
 
     Map<Loss.Key, LossReport> losses() {
         return losses;
+    }
+
+    ErasuresImage erasures() {
+        return erasures;
     }
 
     long partitionCount() {
@@ -105,6 +114,15 @@ final class TopicsImage {
                     replace(existing(changed.topicId()).with(changed.partition()));
             case TierChanged changed -> with(changed);
             case LossChanged changed -> with(changed);
+            case ErasureEvent change ->
+                    new TopicsImage(
+                            topics,
+                            namesById,
+                            namesByCollisionKey,
+                            partitionCount,
+                            tiers,
+                            losses,
+                            erasures.evolve(change));
         };
     }
 
@@ -121,7 +139,8 @@ final class TopicsImage {
                 namesByCollisionKey.plus(TopicNames.collisionKey(topic.name()), topic.name()),
                 partitionCount + topic.partitions().size(),
                 tiers,
-                losses);
+                losses,
+                erasures);
     }
 
     private TopicsImage replace(TopicImage topic) {
@@ -132,7 +151,8 @@ final class TopicsImage {
                 namesByCollisionKey,
                 partitionCount + added,
                 tiers,
-                losses);
+                losses,
+                erasures);
     }
 
     private TopicsImage minus(TopicImage topic) {
@@ -147,7 +167,8 @@ final class TopicsImage {
                 losses.minusAll(
                         losses.keySet().stream()
                                 .filter(key -> key.topicId().equals(topic.id()))
-                                .toList()));
+                                .toList()),
+                erasures.withoutTopic(topic.id()));
     }
 
     private TopicsImage with(TierChanged event) {
@@ -160,7 +181,8 @@ final class TopicsImage {
                 event.tier().equals(TierImage.NONE)
                         ? tiers.minus(key)
                         : tiers.plus(key, event.tier()),
-                losses);
+                losses,
+                erasures);
     }
 
     private TopicsImage with(LossChanged event) {
@@ -172,6 +194,7 @@ final class TopicsImage {
                 tiers,
                 event.report().equals(LossReport.NONE)
                         ? losses.minus(event.key())
-                        : losses.plus(event.key(), event.report()));
+                        : losses.plus(event.key(), event.report()),
+                erasures);
     }
 }

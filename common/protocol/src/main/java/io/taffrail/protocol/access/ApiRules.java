@@ -193,6 +193,7 @@ final class ApiRules {
         rules.put(ApiCatalog.REPORT_REPLICAS, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.CHANGE_TIERS, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.EXPIRED_OFFSETS, clusterOrClose(CLUSTER_ACTION));
+        rules.put(ApiCatalog.CHANGE_ERASURES, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.CHANGE_LOSSES, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.CHANGE_QUEUES, clusterOrClose(CLUSTER_ACTION));
 

@@ -97,6 +97,9 @@ public final class ApiCatalog {
     /** The queues that have a problem on a broker. */
     public static final short QUEUE_PROBLEMS = 20_041;
 
+    /** Starts erasures, and reports their progress. */
+    public static final short CHANGE_ERASURES = 20_042;
+
     /** Settles, describes, resets or redrives the records of a share group. */
     public static final short QUEUE_COMMAND = 20_020;
 
@@ -211,6 +214,12 @@ public final class ApiCatalog {
                 "ExpiredOffsets",
                 ExpiredOffsetsRequest.class,
                 ExpiredOffsetsResponse.class);
+        add(
+                apis,
+                CHANGE_ERASURES,
+                "ChangeErasures",
+                ChangeErasuresRequest.class,
+                ChangeApiKeyResponse.class);
         add(
                 apis,
                 CHANGE_LOSSES,

@@ -35,6 +35,8 @@ final class EventSentences {
                     Map.entry("REPLICAS_CHANGED", "admin"),
                     Map.entry("LOSS_REPORTED", "group"),
                     Map.entry("LOSS_DISMISSED", "group"),
+                    Map.entry("ERASURE_STARTED", "topic"),
+                    Map.entry("ERASURE_COMPLETED", "topic"),
                     Map.entry("TOPIC_CREATED", "topic"),
                     Map.entry("TOPIC_DELETED", "topic"),
                     Map.entry("PARTITIONS_ADDED", "topic"),
@@ -176,6 +178,8 @@ final class EventSentences {
                                             subject,
                                             before.path("partitions").asInt(0),
                                             after.path("partitions").asInt(0));
+                    case "ERASURE_STARTED" -> erasure(subject, after) + " started";
+                    case "ERASURE_COMPLETED" -> erasure(subject, after) + " completed";
                     case "LOSS_REPORTED" -> loss(subject, after);
                     case "LOSS_DISMISSED" -> "report dismissed: " + loss(subject, before);
                     case "LEADER_CHANGED" -> election(subject, before, after);
@@ -216,6 +220,16 @@ final class EventSentences {
 
     private static String reason(@Nullable String name) {
         return name == null ? "" : REASONS.getOrDefault(name, words(name));
+    }
+
+    private static String erasure(String topic, JsonNode facts) {
+        int keys = facts.path("keys").asInt(0);
+        return "topic %s: erasure of %d %s for %s"
+                .formatted(
+                        topic,
+                        keys,
+                        keys == 1 ? "key" : "keys",
+                        facts.path("requestedBy").asString(""));
     }
 
     private static String loss(String topic, JsonNode facts) {
