@@ -9,6 +9,7 @@ import io.taffrail.broker.api.WireReplicaReports;
 import io.taffrail.broker.api.WireSchemaLog;
 import io.taffrail.broker.compactor.CompactionRunner;
 import io.taffrail.broker.compactor.CompactorSettings;
+import io.taffrail.broker.erasure.ErasureWatch;
 import io.taffrail.broker.expiry.ExpiryLedger;
 import io.taffrail.broker.expiry.LedgerFile;
 import io.taffrail.broker.hold.TopicHolds;
@@ -62,6 +63,8 @@ import io.taffrail.protocol.server.ApiRouter;
 import io.taffrail.protocol.server.ApiVersionsHandler;
 import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.SharedListener;
+import io.taffrail.protocol.wire.ChangeApiKeyResponse;
+import io.taffrail.protocol.wire.ChangeErasuresRequest;
 import io.taffrail.protocol.wire.ChangeTiersRequest;
 import io.taffrail.protocol.wire.ChangeTiersResponse;
 import java.io.IOException;
@@ -87,7 +90,7 @@ public final class BrokerNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNode.class);
     private static final long HEARTBEAT_MS = 500;
     private static final long RETRY_MS = 100;
-    private static final long TIER_CHANGE_TIMEOUT_MS = 5_000;
+    private static final long CHANGE_TIMEOUT_MS = 5_000;
 
     private final BrokerConfig config;
     private final BrokerEnvironment environment;
@@ -233,6 +236,19 @@ public final class BrokerNode implements AutoCloseable {
                     environment.newCompactor(
                             following, CompactorSettings.of(configs(link.image())));
             compactor = compacting;
+            var erasures =
+                    new ErasureWatch(
+                            nodeId(),
+                            loops.checkpoints(),
+                            clock,
+                            following,
+                            opened,
+                            compacting::wake,
+                            reports ->
+                                    link.send(
+                                            new ChangeErasuresRequest(List.of(), reports),
+                                            CHANGE_TIMEOUT_MS,
+                                            ChangeApiKeyResponse.class));
             // Before any client connects: until this call, only the rules in this node's
             // configuration file apply.
             access.follow(link.image());
@@ -243,6 +259,7 @@ public final class BrokerNode implements AutoCloseable {
                 following.follow(image);
                 tiers.follow(image);
                 isrChanges.follow(image);
+                erasures.onImage();
                 compacting.follow(CompactorSettings.of(configs(image)));
             });
             var hungDisks =
@@ -370,7 +387,7 @@ public final class BrokerNode implements AutoCloseable {
                 changes ->
                         link.send(
                                 new ChangeTiersRequest(nodeId(), changes),
-                                TIER_CHANGE_TIMEOUT_MS,
+                                CHANGE_TIMEOUT_MS,
                                 ChangeTiersResponse.class),
                 () -> settings.tierIntervalMs(),
                 () -> settings.uploadBytesPerSecond(),

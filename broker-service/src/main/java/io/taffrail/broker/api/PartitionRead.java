@@ -14,6 +14,7 @@ import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.replication.EpochComparison;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.read.BatchExcerpts;
+import io.taffrail.broker.storage.read.ErasurePendingException;
 import io.taffrail.broker.storage.read.ReadResult;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.ReadResult.OutOfRange;
@@ -143,7 +144,7 @@ final class PartitionRead {
         return availableBytes;
     }
 
-    /** Whether the last read failed only because the object store did, which a wait may cure. */
+    /** Whether the last read failed for the object store or an erasure, which a wait may cure. */
     boolean isStoreUnavailable() {
         return isStoreUnavailable;
     }
@@ -326,6 +327,10 @@ final class PartitionRead {
             isPending = true;
             ErrorDetail.addTo(data, DownloadTurns.PENDING);
             return data;
+        } catch (ErasurePendingException e) {
+            isStoreUnavailable = true;
+            ErrorDetail.addTo(data, String.valueOf(e.getMessage()));
+            return data.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
         } catch (RemoteStorageException e) {
             isStoreUnavailable = !e.isPermanent();
             ErrorDetail.addTo(data, String.valueOf(e.getMessage()));

@@ -12,6 +12,11 @@ public interface CompactionRunner extends AutoCloseable {
     /** Applies new settings. Thread-safe. */
     default void follow(CompactorSettings next) {}
 
+    /** Makes it look for work without its usual pause; false if it is disabled. Thread-safe. */
+    default boolean wake() {
+        return true;
+    }
+
     /** The statistics; null if none are kept. */
     default @Nullable CompactorActivity activity() {
         return null;

@@ -22,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +49,7 @@ public final class Compactor implements CompactionRunner {
     private final List<Thread> threads = new ArrayList<>();
     private final Map<PartitionId, Long> notBeforeMs = new HashMap<>();
 
+    private final AtomicBoolean isWoken = new AtomicBoolean();
     private volatile CompactorSettings settings;
 
     /** Aborts a waiting compaction because the broker is stopping. */
@@ -76,6 +78,12 @@ public final class Compactor implements CompactionRunner {
             threads.add(thread);
             thread.start();
         }
+    }
+
+    @Override
+    public boolean wake() {
+        isWoken.set(true);
+        return settings.threads() > 0;
     }
 
     @Override
@@ -108,7 +116,7 @@ public final class Compactor implements CompactionRunner {
         long restedMs = 0;
         do {
             long stepMs = Math.clamp(settings.backoffMs() - restedMs, 1, BACKOFF_STEP_MS);
-            if (isClosing(stepMs)) {
+            if (isClosing(stepMs) || isWoken.getAndSet(false)) {
                 return;
             }
             restedMs += stepMs;
@@ -129,7 +137,7 @@ public final class Compactor implements CompactionRunner {
         var due = new ArrayList<Due>();
         for (Partition partition : partitions.get()) {
             PartitionCompaction compaction = partition.compacting();
-            if (compaction.isEnabled()) {
+            if (compaction.mayBeDue()) {
                 try {
                     Due found = await(compaction.due());
                     if (found != null) {
@@ -140,7 +148,7 @@ public final class Compactor implements CompactionRunner {
                 }
             }
         }
-        due.sort(Comparator.comparingDouble((Due each) -> each.dirty().ratio()).reversed());
+        due.sort(Comparator.comparingDouble(Due::urgency).reversed());
         synchronized (this) {
             long nowMs = clock.stopwatchMs();
             notBeforeMs.values().removeIf(until -> until <= nowMs);

@@ -1,6 +1,7 @@
 package io.taffrail.broker.compactor;
 
 import io.taffrail.broker.storage.compact.CompactorActivity;
+import io.taffrail.broker.storage.compact.KeyCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction;
 
 /** Accumulates the statistics of the {@link Compactor} threads. Thread-safe. */
@@ -24,6 +25,8 @@ final class CompactorStatistics {
     }
 
     synchronized void ended(LogCompaction run, long tookMs) {
+        // The figures about records and keys are those of compactions.
+        KeyCompaction keys = run.cleaning() instanceof KeyCompaction found ? found : null;
         all =
                 new CompactorActivity(
                         0,
@@ -32,11 +35,11 @@ final class CompactorStatistics {
                         all.failures(),
                         all.bytesRead() + run.bytesRead(),
                         all.bytesWritten() + run.bytesWritten(),
-                        all.recordsRead() + run.recordsRead(),
-                        all.recordsKept() + run.recordsKept(),
+                        all.recordsRead() + (keys == null ? 0 : keys.recordsRead()),
+                        all.recordsKept() + (keys == null ? 0 : keys.recordsKept()),
                         tookMs,
                         Math.max(all.longestRunMs(), tookMs),
-                        run.keyMapUtilization());
+                        keys == null ? all.keyMapUtilization() : keys.keyMapUtilization());
     }
 
     synchronized void failed() {

@@ -3,6 +3,7 @@ package io.taffrail.broker.logdirs;
 import io.taffrail.broker.partition.LogDeletionPendingException;
 import io.taffrail.broker.partition.LogInDoubtException;
 import io.taffrail.broker.partition.LogStore;
+import io.taffrail.broker.partition.LogStore.DirectoryUse;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.recovery.CheckedOpen;
 import io.taffrail.broker.recovery.Doubt;
@@ -526,8 +527,8 @@ public final class LogDirStore implements LogStore {
     }
 
     /**
-     * Does one step of erasing the records of deleted logs from the journals. Call on one thread,
-     * and not on a partition's loop.
+     * Does one step of erasing deleted records from the journals. Call on one thread, and not on a
+     * partition's loop.
      *
      * @return whether more steps may remain
      */
@@ -557,6 +558,10 @@ public final class LogDirStore implements LogStore {
                 }
             }
         }
+    }
+
+    public TopicRemains remains() {
+        return new TopicRemains(dirs);
     }
 
     public List<Path> onlineDirectories() {

@@ -3,6 +3,7 @@ package io.taffrail.broker.partition;
 import io.taffrail.broker.storage.CompactionRules;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.TierSettings;
+import io.taffrail.broker.storage.TopicErasures;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -102,7 +103,8 @@ final class LogConfigs {
                 null,
                 null,
                 null,
-                DeadLetterPermissions.accepts(configs, topic));
+                DeadLetterPermissions.accepts(configs, topic),
+                TopicErasures.NONE);
     }
 
     /**

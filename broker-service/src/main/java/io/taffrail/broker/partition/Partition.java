@@ -50,6 +50,7 @@ public final class Partition {
     private final ReplicaRepair repair;
 
     private final PartitionCompaction compacting;
+    private final PartitionErasure erasing = new PartitionErasure(this);
     private final CoalescedWork<PartitionView> pendingOpen = new CoalescedWork<>();
     private final ReplicaCheck check;
 
@@ -237,7 +238,9 @@ public final class Partition {
     /** Assumes the role that the controller assigned. Call on the loop. */
     void become(PartitionImage image, LogConfig newConfig, int newMinInSyncReplicas) {
         boolean isSameEpoch = assigned.leaderEpoch() == image.leaderEpoch();
-        boolean wasRestoring = config.isRestoring();
+        boolean changesReads =
+                config.isRestoring() != newConfig.isRestoring()
+                        || !config.erasures().equals(newConfig.erasures());
         assigned = image;
         config = newConfig;
         compacting.configure(newConfig);
@@ -247,9 +250,7 @@ public final class Partition {
         }
         if (role instanceof Leader leader && isSameEpoch) {
             leadership.onChanged(leader.state(), image, minInSyncReplicas);
-            if (wasRestoring != newConfig.isRestoring()) {
-                publish();
-            }
+
         } else if (!isSameEpoch && !(role instanceof Offline)) {
             // A leader change does not bring a partition on a failed disk back online.
             leadership.end(
@@ -260,6 +261,9 @@ public final class Partition {
             followerAppends.end();
             takeRole();
             updateFetchers();
+        }
+        if (changesReads) {
+            publish();
         }
         applyTier();
         check.review();
@@ -452,6 +456,10 @@ public final class Partition {
     /** The compactor's interface to this partition. */
     public PartitionCompaction compacting() {
         return compacting;
+    }
+
+    public PartitionErasure erasing() {
+        return erasing;
     }
 
     /**

@@ -5,6 +5,8 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.compact.CompactionLimits;
 import io.taffrail.broker.storage.compact.DirtyPart;
 import io.taffrail.broker.storage.compact.LogCompaction;
+import io.taffrail.broker.storage.compact.RecordErasure;
+import io.taffrail.broker.storage.compact.RecordErasure.Task;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogCompactionStatus;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -12,6 +14,7 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +27,9 @@ public final class PartitionCompaction {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionCompaction.class);
 
+    /** Only a very dirty log, such as one that could fill the disk, goes before an erasure. */
+    private static final double ERASURE_URGENCY = 0.9;
+
     private final Partition partition;
     private final PartitionId id;
     private final Clock clock;
@@ -32,9 +38,17 @@ public final class PartitionCompaction {
 
     private volatile boolean isEnabled;
     private volatile @Nullable String failure;
+    private volatile @Nullable Progress progress;
 
-    /** The dirty part of a log that is due for compaction. */
-    public record Due(PartitionCompaction partition, DirtyPart dirty) {}
+    /** The share of its segments that the latest pass for an erasure has finished. */
+    record Progress(long sequence, DoubleSupplier share) {}
+
+    /**
+     * A log in which the cleaner has work.
+     *
+     * @param urgency from 0 to 1; for a compaction, its dirty ratio
+     */
+    public record Due(PartitionCompaction partition, double urgency) {}
 
     PartitionCompaction(Partition partition) {
         this.partition = partition;
@@ -53,9 +67,23 @@ public final class PartitionCompaction {
         isEnabled = config.isCompacted();
     }
 
-    /** Whether the topic's cleanup policy includes compaction. */
-    public boolean isEnabled() {
-        return isEnabled;
+    /** Whether it is worth calling {@link #due}. */
+    public boolean mayBeDue() {
+        return isEnabled
+                || (partition.view() instanceof PartitionView view
+                        && (view.log().erased().isBehind() || view.log().mayHavePurgedRecords()));
+    }
+
+    /** The share of the log that has been searched or rewritten for that erasure, from 0 to 1. */
+    double progress(long sequence) {
+        return progress instanceof Progress pass && pass.sequence() >= sequence
+                ? pass.share().getAsDouble()
+                : 0;
+    }
+
+    /** Why the last pass failed, or null. */
+    @Nullable String failure() {
+        return failure;
     }
 
     /** The compaction status; null if the log is not open or the topic is not compacted. */
@@ -81,17 +109,31 @@ public final class PartitionCompaction {
         @Nullable T on(PartitionLog log) throws IOException;
     }
 
-    /** The part that is due for compaction, or null. */
+    /** The work that is due, or null. */
     public CompletableFuture<@Nullable Due> due() {
         return onLoop(opened -> {
+            Task task = dueErasure(opened);
             DirtyPart dirty = dirty(opened);
-            if (dirty == null) {
+            if (task == null && dirty == null) {
                 // The part that failed to compact may have been truncated or deleted by retention.
                 failure = null;
                 return null;
             }
-            return new Due(this, dirty);
+            return new Due(
+                    this,
+                    Math.max(
+                            dirty == null ? 0 : dirty.ratio(),
+                            task != null && task.sequence() > 0 ? ERASURE_URGENCY : 0));
         });
+    }
+
+    private @Nullable Task dueErasure(PartitionLog opened) throws IOException {
+        int segmentCount = opened.view().segmentCount();
+        Task task = opened.compactions().dueErasure(clock.nowMs());
+        if (opened.view().segmentCount() != segmentCount) {
+            partition.onSegmentsChanged();
+        }
+        return task;
     }
 
     private @Nullable DirtyPart dirty(PartitionLog opened) throws IOException {
@@ -104,6 +146,13 @@ public final class PartitionCompaction {
     /** Starts a compaction; null if none is due any more. */
     public CompletableFuture<@Nullable LogCompaction> begin(CompactionLimits limits) {
         return onLoop(opened -> {
+            if (dueErasure(opened) instanceof Task task) {
+                LogCompaction begun = opened.compactions().begin(task, limits);
+                if (begun.cleaning() instanceof RecordErasure pass) {
+                    progress = new Progress(task.sequence(), pass.progress());
+                }
+                return begun;
+            }
             DirtyPart dirty = dirty(opened);
             return dirty == null
                     ? null
@@ -135,6 +184,7 @@ public final class PartitionCompaction {
         return onLoop(opened -> {
             opened.compactions().end(ended, clock.nowMs());
             failure = null;
+            var _ = dueErasure(opened);
             partition.onSegmentsChanged();
             return true;
         });

@@ -3,6 +3,7 @@ package io.taffrail.broker.partition;
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.read.ReadableLog;
+import io.taffrail.broker.storage.read.WithholdingLog;
 import io.taffrail.broker.tier.RemoteLog;
 import io.taffrail.broker.tier.TieredLog;
 import io.taffrail.kernel.metadata.TierImage;
@@ -77,6 +78,9 @@ public record PartitionView(
 
     /** The records of both tiers, whereas {@link #log} has only the local ones. */
     public ReadableLog records() {
+        if (log.erased().withheldEndOffset() > log.logStartOffset()) {
+            return new WithholdingLog(log, log.erased().withheldEndOffset());
+        }
         return remote == null ? log : new TieredLog(log, remote);
     }
 

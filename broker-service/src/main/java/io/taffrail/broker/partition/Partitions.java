@@ -3,6 +3,7 @@ package io.taffrail.broker.partition;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.RecordCheck;
+import io.taffrail.broker.storage.TopicErasures;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.PassiveMode;
@@ -55,6 +56,7 @@ public final class Partitions {
     private final Map<ByName, Partition> byName = new ConcurrentHashMap<>();
     private final Map<ById, Partition> byId = new ConcurrentHashMap<>();
     private volatile MetadataImage image = MetadataImage.EMPTY;
+    private final ErasuresByTopic erasures = new ErasuresByTopic();
     private boolean hasCaughtUp;
 
     private record ByName(String topic, int partition) {}
@@ -86,11 +88,21 @@ public final class Partitions {
 
     /** The topic's partitions that have a replica here. */
     public List<Partition> of(String topic) {
-        return image.topic(topic) instanceof TopicImage found
-                ? found.partitions().stream()
-                        .flatMap(each -> Stream.ofNullable(find(found.id(), each.partition())))
+        return image.topic(topic) instanceof TopicImage found ? of(found.id()) : List.of();
+    }
+
+    /** The same by the topic's ID. */
+    public List<Partition> of(UUID topicId) {
+        return image.topic(topicId) instanceof TopicImage topic
+                ? topic.partitions().stream()
+                        .flatMap(each -> Stream.ofNullable(find(topicId, each.partition())))
                         .toList()
                 : List.of();
+    }
+
+    /** The last image that the partitions have been given. */
+    public MetadataImage image() {
+        return image;
     }
 
     /** The name of any topic in the cluster; null if the ID is unknown. */
@@ -200,6 +212,7 @@ public final class Partitions {
                                 .anyMatch(each -> !next.configs(each).equals(before.configs(each)));
 
         Set<String> differing = next.topicsDifferingFrom(before);
+        differing.addAll(erasures.follow(next));
         Collection<TopicImage> changed =
                 isAllNew ? next.topics() : existing(withCompanions(differing), next);
         ports.store()
@@ -233,7 +246,7 @@ public final class Partitions {
             follow(
                     next,
                     topic,
-                    withRecordCheck(config, next, topic, effective),
+                    withErasures(withRecordCheck(config, next, topic, effective), topic),
                     LogConfigs.minInSync(effective, cluster, topic.name()));
         }
         next.forEachTierDifference(
@@ -332,6 +345,11 @@ public final class Partitions {
                         });
             }
         }
+    }
+
+    private LogConfig withErasures(LogConfig config, TopicImage topic) {
+        TopicErasures own = erasures.of(topic.id());
+        return own.lastSequence() == 0 ? config : config.toBuilder().erasures(own).build();
     }
 
     private LogConfig withRecordCheck(

@@ -15,4 +15,7 @@ public interface BeforeTruncation {
 
     /** Invalidates only the log's current journal entries. Thread-safe. */
     void forgetLog() throws IOException;
+
+    /** Has the records that the log has dropped so far overwritten in the journal. */
+    void eraseJournal();
 }

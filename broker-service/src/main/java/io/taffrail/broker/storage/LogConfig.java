@@ -67,7 +67,10 @@ public record LogConfig(
         @Nullable RecordCheck recordCheck,
         @Nullable TierSettings tier,
         @Nullable RetentionHold hold,
-        boolean hasDeadLetters) {
+        boolean hasDeadLetters,
+        TopicErasures erasures) {
+
+    private static final long PURGE_MS = 24L * 60 * 60 * 1000;
 
     public static final LogConfig DEFAULT =
             new LogConfig(
@@ -96,7 +99,8 @@ public record LogConfig(
                     null,
                     null,
                     null,
-                    false);
+                    false,
+                    TopicErasures.NONE);
 
     /** Whether an append counts as durable only when it is synced. */
     public boolean isSyncedBeforeAck() {
@@ -122,6 +126,14 @@ public record LogConfig(
     /** Whether {@code retention.ms} and {@code retention.bytes} apply at that time. */
     public boolean appliesRetention(long nowMs) {
         return isDeleted && !isCopy() && nowMs >= retentionPausedUntilMs;
+    }
+
+    /**
+     * Whether a segment of that age is rewritten without its records before the log start offset.
+     * Uploaded objects have them anyway.
+     */
+    public boolean rewritesPurged(long writtenMs, long nowMs) {
+        return tier == null && writtenMs <= nowMs - Math.min(segmentMs, PURGE_MS);
     }
 
     /** Whether {@code max.compaction.lag.ms} applies. */
@@ -184,6 +196,7 @@ public record LogConfig(
         private @Nullable TierSettings tier;
         private @Nullable RetentionHold hold;
         private boolean hasDeadLetters;
+        private TopicErasures erasures;
 
         private Builder(LogConfig from) {
             segmentBytes = from.segmentBytes;
@@ -212,6 +225,7 @@ public record LogConfig(
             tier = from.tier;
             hold = from.hold;
             hasDeadLetters = from.hasDeadLetters;
+            erasures = from.erasures;
         }
 
         public Builder segmentBytes(int value) {
@@ -334,6 +348,11 @@ public record LogConfig(
             return this;
         }
 
+        public Builder erasures(TopicErasures value) {
+            erasures = value;
+            return this;
+        }
+
         public LogConfig build() {
             return new LogConfig(
                     segmentBytes,
@@ -361,7 +380,8 @@ public record LogConfig(
                     recordCheck,
                     tier,
                     hold,
-                    hasDeadLetters);
+                    hasDeadLetters,
+                    erasures);
         }
     }
 }

@@ -57,6 +57,10 @@ import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.ErasedTopic;
+import io.taffrail.kernel.metadata.ErasureReport;
+import io.taffrail.kernel.metadata.ErasureRequest;
+import io.taffrail.kernel.metadata.KeyDigests;
 import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
@@ -135,6 +139,24 @@ class CommandCodecTest {
                                             7,
                                             new Loss.Range(3, 4, 9, 2))),
                             List.of(new Loss.Key(new UUID(5, 6), "g", Loss.Kind.UNFINISHED))),
+                    new ControllerCommand.ChangeErasures(
+                            List.of(
+                                    new ErasureRequest(
+                                            new UUID(1, 2),
+                                            "User:a",
+                                            3,
+                                            List.of(
+                                                    new ErasedTopic(
+                                                            new UUID(5, 6),
+                                                            "t",
+                                                            KeyDigests.of(
+                                                                    List.of(
+                                                                            new byte[] {1},
+                                                                            new byte[] {2})),
+                                                            List.of(new ErasedTopic.End(7, 8)))))),
+                            List.of(
+                                    new ErasureReport(
+                                            9, 1, ErasureReport.Stage.CLEARING, 50, "why"))),
                     new ControllerCommand.ChangeQueues(
                             List.of(
                                     new QueueChange(new UUID(5, 6), "g", "earliest", 7),

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeptRecords implements AutoCloseable {
 
-    private static final int RECORD_BYTES_MAX = 64 << 20;
-    private static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
+    static final int RECORD_BYTES_MAX = 64 << 20;
+    static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
 
     private final KeyOffsets keys;
     private final long readUpToOffset;
@@ -146,7 +146,10 @@ public final class KeptRecords implements AutoCloseable {
     }
 
     private void processEmpty(ByteBuffer buffer, int position) throws IOException {
-        if (isLastOfProducer()) {
+        if (header.isTransactional()) {
+            // An erasure has emptied it. Its transaction has ended, and may lose its marker.
+            dropRecords();
+        } else if (isLastOfProducer()) {
             emit(buffer, position);
         } else {
             hasChanged |= header.hasProducerId();

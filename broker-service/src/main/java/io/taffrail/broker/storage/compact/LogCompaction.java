@@ -2,18 +2,12 @@ package io.taffrail.broker.storage.compact;
 
 import io.taffrail.broker.storage.BeforeTruncation;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.compact.KeptRecords.Tombstones;
 import io.taffrail.broker.storage.compact.SegmentGroups.Group;
-import io.taffrail.broker.storage.read.AbortedBatches;
 import io.taffrail.broker.storage.scheduler.DiskActivity;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.segment.SegmentBatches;
 import io.taffrail.broker.storage.volume.LogDisk;
-import io.taffrail.kernel.fault.Invariant;
-import io.taffrail.protocol.records.BatchHeader;
-import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
-import io.taffrail.protocol.records.KeyHash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -22,10 +16,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One compaction of one log, concurrent with appends. It reads the keys of the dirty part, rewrites
- * the segments up to the end of that part one group at a time, and has {@code Compactions} swap
- * each result in. Segments that are read, truncated or deleted in the meantime are not modified;
- * output derived from changed segments is discarded.
+ * One pass of the cleaner over one log, concurrent with appends. It searches the segments for its
+ * {@link Cleaning}, rewrites those that it selects one group at a time, and has {@code Compactions}
+ * swap each result in. Segments that are read, truncated or deleted in the meantime are not
+ * modified; output derived from changed segments is discarded.
  *
  * <p>It runs in small steps, so that the caller can throttle it and a simulation can interleave
  * other work. Used by one thread at a time.
@@ -45,10 +39,8 @@ public final class LogCompaction implements AutoCloseable {
     /**
      * The plan made on the log's loop.
      *
-     * @param segments the closed, durable segments up to the end of the dirty part
-     * @param closed the same segments, as input to the compaction rules
-     * @param aborted identifies aborted batches, which are removed regardless of their keys
-     * @param retryable the batches whose headers are retained
+     * @param segments consecutive segments to search
+     * @param closed the first of them that are closed and durable, and so can be rewritten
      * @param isCancelled whether a change of the log or its settings has invalidated the plan
      */
     public record Plan(
@@ -57,37 +49,24 @@ public final class LogCompaction implements AutoCloseable {
             BeforeTruncation journal,
             List<Segment> segments,
             List<ClosedSegment> closed,
-            AbortedBatches aborted,
-            DirtyPart dirty,
-            RetryableBatches retryable,
-            Tombstones tombstones,
             LogConfig config,
             BooleanSupplier isCancelled) {}
 
     /** A group of segments and their replacement. */
     public record Ready(List<Segment> old, long endOffset, NewSegment replacement) {}
 
-    private static final int RECORD_BYTES_MAX = 64 << 20;
-    private static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
-
-    /** The number of offsets that one segment's indexes can address. */
-    private static final long OFFSETS_MAX = Integer.MAX_VALUE - 1_000_000L;
-
     private final Plan plan;
+    private final Cleaning cleaning;
     private final int stepBytes;
     private final long batchBytesMax;
     private final ByteBuffer readBuffer;
     private final ByteBuffer writeBuffer;
-    private final KeyOffsets keys;
-    private final BatchReader reader = new BatchReader(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX);
 
-    // The state for reading keys.
     private int slot;
     private @Nullable SegmentBatches batches;
-    private long cleanOffset;
 
     // The state for writing.
-    private @Nullable KeptRecords kept;
+    private boolean isWriting;
     private List<Group> groups = List.of();
     private int groupIndex;
     private @Nullable NewSegment target;
@@ -102,18 +81,15 @@ public final class LogCompaction implements AutoCloseable {
     private long bytesWritten;
     private long savedBytes;
 
-    public LogCompaction(Plan plan, CompactionLimits limits) {
+    public LogCompaction(Plan plan, Cleaning cleaning, CompactionLimits limits) {
         this.plan = plan;
+        this.cleaning = cleaning;
         this.stepBytes = Math.max(limits.ioBytes(), 4096);
         this.batchBytesMax = limits.heap().compactedBatchBytes();
         this.readBuffer = ByteBuffer.allocate(stepBytes);
         this.writeBuffer = ByteBuffer.allocate(stepBytes);
-        DirtyPart dirty = plan.dirty();
-        this.keys =
-                new KeyOffsets(
-                        limits.keyBytes(), dirty.toOffset() - dirty.fromOffset(), limits.fillMax());
-        this.cleanOffset = dirty.fromOffset();
-        while (plan.closed().get(slot).endOffset() <= dirty.fromOffset()) {
+        while (slot < plan.closed().size()
+                && plan.closed().get(slot).endOffset() <= cleaning.fromOffset()) {
             slot++;
         }
         plan.segments().forEach(Segment::pin);
@@ -148,7 +124,7 @@ public final class LogCompaction implements AutoCloseable {
         }
         swap = null;
         try {
-            return kept == null ? readKeys() : write(kept);
+            return isWriting ? write() : search();
         } catch (CorruptBatchException e) {
             throw new IOException(
                     "%s has a batch that cannot be decompressed: %s"
@@ -157,71 +133,37 @@ public final class LogCompaction implements AutoCloseable {
         }
     }
 
-    private Next readKeys() throws IOException, CorruptBatchException {
+    private Next search() throws IOException, CorruptBatchException {
         long until = bytesRead + stepBytes;
-        while (bytesRead < until) {
+        while (bytesRead < until && !isWriting) {
             SegmentBatches from = batches;
-            if (from == null) {
-                if (slot == plan.segments().size()) {
-                    beginToWrite();
-                    return Next.STEP;
-                }
-                from =
+            if (from == null && slot == plan.segments().size()) {
+                beginToWrite();
+            } else if (from == null) {
+                batches =
                         new SegmentBatches(
-                                plan.segments().get(slot), cleanOffset, readBuffer, batchBytesMax);
-                batches = from;
-            }
-            if (!from.next()) {
-                endSegment(from);
-            } else if (from.header().nextOffset() > cleanOffset) {
+                                plan.segments().get(slot),
+                                cleaning.fromOffset(),
+                                readBuffer,
+                                batchBytesMax);
+            } else if (from.next()) {
                 bytesRead += from.header().sizeInBytes();
-                if (!recordKeys(from)) {
-                    beginToWrite();
-                    return Next.STEP;
+                switch (cleaning.search(slot, from)) {
+                    case NEXT_BATCH -> {}
+                    case NEXT_SEGMENT -> nextSegment();
+                    case END -> beginToWrite();
                 }
-                cleanOffset = from.header().nextOffset();
+            } else {
+                endSegment(from);
             }
         }
         return Next.STEP;
     }
 
-    /** Returns false if the key map is full; the next pass then starts inside this batch. */
-    private boolean recordKeys(SegmentBatches from) throws IOException, CorruptBatchException {
-        BatchHeader header = from.header();
-        if (header.isControl()) {
-            return true;
-        }
-        plan.retryable().note(header);
-        if (header.recordCount() == 0 || plan.aborted().contains(header)) {
-            return true;
-        }
-        reader.open(from.buffer(), from.position());
-        while (reader.next()) {
-            boolean isDirty = reader.hasKey() && reader.offset() >= cleanOffset;
-            if (isDirty && !keys.put(KeyHash.of(reader), reader.offset())) {
-                cleanOffset = reader.offset();
-                return false;
-            }
-        }
-        return true;
-    }
-
     private void beginToWrite() {
-        Invariant.check(
-                cleanOffset > plan.dirty().fromOffset(),
-                "the compaction of %s made no progress",
-                plan.directory());
-        reader.close();
         batches = null;
-        int count = 0;
-        while (count < plan.closed().size()
-                && plan.closed().get(count).baseOffset() < cleanOffset) {
-            count++;
-        }
-        groups =
-                SegmentGroups.of(
-                        plan.closed().subList(0, count), plan.config().segmentBytes(), OFFSETS_MAX);
-        kept = new KeptRecords(keys, cleanOffset, plan.retryable(), plan.tombstones(), this::emit);
+        isWriting = true;
+        groups = cleaning.select(this::emit);
     }
 
     private void emit(ByteBuffer batch) throws IOException {
@@ -233,9 +175,14 @@ public final class LogCompaction implements AutoCloseable {
         bytesWritten += batch.remaining();
     }
 
-    private Next write(KeptRecords to) throws IOException, CorruptBatchException {
-        ready = null;
+    private Next write() throws IOException, CorruptBatchException {
+        if (ready != null) {
+            // Retention has deleted the segment that it was to replace.
+            ready.replacement().drop();
+            ready = null;
+        }
         if (groupIndex == groups.size()) {
+            cleaning.finish();
             return Next.END;
         }
         Group group = groups.get(groupIndex);
@@ -255,7 +202,7 @@ public final class LogCompaction implements AutoCloseable {
             SegmentBatches from = batches;
             if (from == null) {
                 if (slot == group.to()) {
-                    return endGroup(group, to);
+                    return endGroup(group);
                 }
                 Segment segment = plan.segments().get(slot);
                 from = new SegmentBatches(segment, segment.baseOffset(), readBuffer, batchBytesMax);
@@ -263,7 +210,7 @@ public final class LogCompaction implements AutoCloseable {
             }
             if (from.next()) {
                 bytesRead += from.header().sizeInBytes();
-                to.process(from.buffer(), from.position(), plan.aborted().contains(from.header()));
+                cleaning.filter(from);
             } else {
                 endSegment(from);
             }
@@ -272,27 +219,31 @@ public final class LogCompaction implements AutoCloseable {
     }
 
     private void endSegment(SegmentBatches read) throws IOException {
-        read.requireEndAt(plan.closed().get(slot).endOffset());
+        if (slot < plan.closed().size()) {
+            read.requireEndAt(plan.closed().get(slot).endOffset());
+        }
+        nextSegment();
+    }
+
+    private void nextSegment() {
         batches = null;
         slot++;
     }
 
-    private Next endGroup(Group group, KeptRecords from) throws IOException {
-        from.endSegment();
-        unpinBefore(group.to());
+    private Next endGroup(Group group) throws IOException {
         NewSegment written = target;
-        target = null;
-        groupIndex++;
         if (written == null) {
             throw new IllegalStateException("a segment group ended without having started");
         }
-        boolean isChanged = from.takeChanged() || group.size() > 1;
+        boolean isChanged = cleaning.endGroup(group, written);
+        unpinBefore(group.to());
+        groupIndex++;
         if (!isChanged) {
+            target = null;
             written.drop();
             return Next.STEP;
         }
-        // Set again, so that close() deletes the segment if the final write fails.
-        target = written;
+        // It stays the target, so that close() deletes the segment if the final write fails.
         written.finish();
         target = null;
         ready =
@@ -338,9 +289,8 @@ public final class LogCompaction implements AutoCloseable {
         return plan.isCancelled().getAsBoolean();
     }
 
-    /** The offset up to which the log is clean once this compaction ends. */
-    public long cleanOffset() {
-        return cleanOffset;
+    public Cleaning cleaning() {
+        return cleaning;
     }
 
     /** The bytes read and written so far. */
@@ -356,19 +306,6 @@ public final class LogCompaction implements AutoCloseable {
         return bytesWritten;
     }
 
-    public long recordsRead() {
-        return kept == null ? 0 : kept.recordsRead();
-    }
-
-    public long recordsKept() {
-        return kept == null ? 0 : kept.recordsKept();
-    }
-
-    /** The key map's utilization, from 0 to 1. */
-    public double keyMapUtilization() {
-        return (double) keys.keyCount() / keys.keysMax();
-    }
-
     /** Releases resources, and deletes output that has not been swapped in. */
     @Override
     public void close() throws IOException {
@@ -376,10 +313,7 @@ public final class LogCompaction implements AutoCloseable {
             swap.abandon();
         }
         unpinBefore(plan.segments().size());
-        reader.close();
-        if (kept != null) {
-            kept.close();
-        }
+        cleaning.close();
         Ready unplaced = ready;
         NewSegment unfinished = target;
         ready = null;

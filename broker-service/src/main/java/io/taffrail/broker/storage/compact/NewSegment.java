@@ -2,6 +2,7 @@ package io.taffrail.broker.storage.compact;
 
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.segment.AbortedIndex;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.volume.FreeSpace;
 import io.taffrail.broker.storage.volume.LogDisk;
@@ -80,6 +81,11 @@ public final class NewSegment implements KeptRecords.Target {
                 header.maxTimestamp(),
                 header.lastOffset(),
                 indexIntervalBytes);
+    }
+
+    /** Copies an index of aborted transactions, whose markers this segment has too. */
+    void addAborted(AbortedIndex source) throws IOException {
+        source.copyTo(segment.temporaryAborted(suffix));
     }
 
     private void flush() throws IOException {

@@ -42,6 +42,18 @@ final class ClosedLog {
         return Retention.segmentsToDelete(segments, startOffset, Long.MAX_VALUE, config, nowMs) > 0;
     }
 
+    /** Whether the cleaner would rewrite the first segment without its purged records. */
+    static boolean hasPurged(
+            Disk disk, Path directory, long startOffset, LogConfig config, long nowMs)
+            throws IOException {
+        long[] bases = startOffset == 0 ? new long[0] : baseOffsets(disk.list(directory));
+        return bases.length > 0
+                && bases[0] < startOffset
+                && config.rewritesPurged(
+                        disk.lastModifiedMs(LogFiles.path(directory, bases[0], LogFiles.LOG)),
+                        nowMs);
+    }
+
     /** The total size of all segments, computed as for an open log. */
     static long sizeBytes(Disk disk, Path directory) throws IOException {
         long total = 0;

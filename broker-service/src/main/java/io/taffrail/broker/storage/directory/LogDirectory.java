@@ -240,6 +240,7 @@ public final class LogDirectory {
                         && ClosedLog.hasDirty(
                                 disk, directory, checkpoints.compacted(partition).cleanOffset())
                 || config.hasCompactionDeadline() && ClosedLog.hasActiveRecords(disk, directory)
+                || ClosedLog.hasPurged(disk, directory, startOffset, config, nowMs)
                 || ClosedLog.hasSpareSpace(disk, directory);
     }
 

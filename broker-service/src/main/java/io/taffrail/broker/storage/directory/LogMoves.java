@@ -83,6 +83,11 @@ public final class LogMoves {
             public void forgetLog() throws IOException {
                 journal.forget(partition.directoryName());
             }
+
+            @Override
+            public void eraseJournal() {
+                journal.requestErasure();
+            }
         };
     }
 

@@ -38,12 +38,11 @@ final class PartitionDirectories {
 
     /** The name prefix of a partition directory that is deleted or set aside. */
     static String retiredName(PartitionName partition, UUID topicId) {
-        String topic = partition.topic();
-        return topic.substring(0, Math.min(topic.length(), TOPIC_CHARS_MAX))
-                + "-"
-                + partition.partition()
-                + "."
-                + topicId;
+        return shortened(partition.topic()) + "-" + partition.partition() + "." + topicId;
+    }
+
+    static String shortened(String topic) {
+        return topic.substring(0, Math.min(topic.length(), TOPIC_CHARS_MAX));
     }
 
     /** Lists the partitions with their topic IDs, and completes interrupted deletions. */

@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.directory;
 
 import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.journal.Journal;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -17,5 +18,16 @@ public record StrayLog(
     /** Whether it has segments, so that it can be adopted or removed. */
     public boolean isLog() {
         return baseOffset >= 0;
+    }
+
+    /** Whether it is a log with the topic's name, or a damaged journal, which has any topic's. */
+    public boolean mayHaveRecordsOf(String topic) {
+        String name = String.valueOf(path.getFileName());
+        PartitionName held = partition == null ? PartitionName.ofDirectory(name) : partition;
+        return held == null
+                ? name.startsWith(Journal.DIRECTORY + ".")
+                : isLog()
+                        && PartitionDirectories.shortened(held.topic())
+                                .equals(PartitionDirectories.shortened(topic));
     }
 }

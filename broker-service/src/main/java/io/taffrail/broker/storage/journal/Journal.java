@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,10 +90,12 @@ public final class Journal {
     private @Nullable JournalFrame frame;
     private long rotations;
     private volatile int current;
-    private long nextSequence = 1;
+    private volatile long nextSequence = 1;
 
-    /** Frames before this one may hold records of deleted logs. */
-    private long requestedErasureEnd;
+    /** Frames before this one may hold deleted records. */
+    private final AtomicLong requestedErasureEnd = new AtomicLong();
+
+    private volatile long erasedEnd;
 
     // Owned by the thread that calls erase(): the first frame that its current pass keeps, or 0.
     private long runningErasureEnd;
@@ -207,11 +210,18 @@ public final class Journal {
     }
 
     /**
-     * Called after a log is deleted, so that the next {@link #erase} removes its records from the
-     * files.
+     * Called after records are deleted, so that the next {@link #erase} removes them from the
+     * files. It does not wait for a commit.
+     *
+     * @return the argument for {@link #isErasedBefore}
      */
-    public synchronized void requestErasure() {
-        requestedErasureEnd = regions.isEmpty() ? 0 : nextSequence;
+    public long requestErasure() {
+        return requestedErasureEnd.accumulateAndGet(
+                regions.isEmpty() ? 0 : nextSequence, Math::max);
+    }
+
+    public boolean isErasedBefore(long sequence) {
+        return erasedEnd >= sequence;
     }
 
     /**
@@ -227,7 +237,7 @@ public final class Journal {
                 areErasedFramesObsolete = false;
             }
             if (runningErasureEnd > 0 && !eraseBefore(runningErasureEnd)) {
-                onErasedBefore(runningErasureEnd);
+                erasedEnd = runningErasureEnd;
                 runningErasureEnd = 0;
             }
             return runningErasureEnd > 0;
@@ -241,13 +251,19 @@ public final class Journal {
 
     private synchronized long leaveErasedRegion() throws IOException {
         throwIfFailed();
-        if (!regions.isEmpty() && regions.get(current).firstSequence() < requestedErasureEnd) {
+        long requested = requestedErasureEnd.get();
+        if (regions.isEmpty() || isErasedBefore(requested)) {
+            return 0;
+        }
+        if (regions.get(current).firstSequence() < requested) {
             rotate();
         }
-        // The previous file may also have later frames, which are erased with it.
-        return requestedErasureEnd == 0 || regions.isEmpty()
-                ? 0
-                : regions.get(current).firstSequence();
+        // A file with older frames may also have later ones, which are erased with it.
+        return regions.stream()
+                .mapToLong(JournalRegion::firstSequence)
+                .filter(first -> first >= requested)
+                .min()
+                .orElseThrow();
     }
 
     /** False if nothing was left to do. */
@@ -268,10 +284,6 @@ public final class Journal {
             }
         }
         return false;
-    }
-
-    private synchronized void onErasedBefore(long sequence) {
-        requestedErasureEnd = requestedErasureEnd <= sequence ? 0 : requestedErasureEnd;
     }
 
     private synchronized void writeEmptyFrame() throws IOException {

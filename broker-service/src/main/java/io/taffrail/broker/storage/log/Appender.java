@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.compact.BatchEraser;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.validation.AppendRequest;
@@ -17,6 +18,7 @@ import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.GapBatch;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
@@ -467,6 +469,14 @@ final class Appender {
 
     private AppendResult appendCopies(ByteBuffer batches, FreeSpace.Writer writer, long nowMs)
             throws IOException {
+        try (BatchEraser eraser = state.erasures.eraser(state.endOffset())) {
+            return appendCopies(batches, writer, eraser, nowMs);
+        }
+    }
+
+    private AppendResult appendCopies(
+            ByteBuffer batches, FreeSpace.Writer writer, @Nullable BatchEraser eraser, long nowMs)
+            throws IOException {
         var results = new AppendResult[1];
         nextOffset = state.endOffset();
         long firstOffset = -1;
@@ -487,6 +497,19 @@ final class Appender {
                     isBegunBefore
                             ? GapBatch.from(nextOffset, header)
                             : batches.slice(position, (int) sizeBytes);
+            try {
+                // The sender may not have erased its own copy yet.
+                if (eraser != null && eraser.erase(batch, 0) instanceof ByteBuffer left) {
+                    batch = left;
+                }
+            } catch (CorruptBatchException e) {
+                flush(results);
+                return new Rejected(
+                        new Rejection(
+                                ErrorCode.CORRUPT_MESSAGE,
+                                "cannot erase records from the batch at offset %d: %s"
+                                        .formatted(nextOffset, e.getMessage())));
+            }
             Verdict room = makeRoom(null, writer, batch, header.maxTimestamp(), nowMs, results);
             if (room instanceof Decided(AppendResult rejected)) {
                 // The preceding batches did get space.

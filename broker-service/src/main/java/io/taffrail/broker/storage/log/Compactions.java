@@ -5,8 +5,10 @@ import io.taffrail.broker.storage.compact.ClosedSegment;
 import io.taffrail.broker.storage.compact.CompactionLimits;
 import io.taffrail.broker.storage.compact.DirtyPart;
 import io.taffrail.broker.storage.compact.KeptRecords.Tombstones;
+import io.taffrail.broker.storage.compact.KeyCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction.Ready;
+import io.taffrail.broker.storage.compact.RecordErasure;
 import io.taffrail.broker.storage.compact.RetryableBatches;
 import io.taffrail.broker.storage.compact.SegmentSwap;
 import io.taffrail.broker.storage.read.AbortedBatches;
@@ -124,20 +126,57 @@ public final class Compactions {
 
         var tombstones =
                 new Tombstones(nowMs, state.config().compaction().tombstoneMs(), mayDropTombstones);
+        LogCompaction.Plan plan = plan(closed.size(), closed);
         return new LogCompaction(
-                new LogCompaction.Plan(
-                        state.disk,
-                        state.directory,
-                        journal,
-                        List.copyOf(state.segments.subList(0, closed.size())),
-                        closed,
-                        new AbortedBatches(state.view()),
+                plan,
+                new KeyCompaction(
+                        plan,
                         dirty,
+                        new AbortedBatches(state.view()),
                         new RetryableBatches(state.producers.entries(), dirty.toOffset()),
                         tombstones,
-                        state.config(),
-                        cancellation()),
+                        limits),
                 limits);
+    }
+
+    private LogCompaction.Plan plan(int segmentCount, List<ClosedSegment> closed) {
+        return new LogCompaction.Plan(
+                state.disk,
+                state.directory,
+                journal,
+                List.copyOf(state.segments.subList(0, segmentCount)),
+                closed,
+                state.config(),
+                cancellation());
+    }
+
+    /**
+     * The erased or purged records that are due for removal, or null. Rolls the active segment if
+     * an earlier pass has found some there.
+     */
+    public RecordErasure.@Nullable Task dueErasure(long nowMs) throws IOException {
+        RecordErasure.Task task = state.erasures.due(nowMs);
+        if (task == null || !state.erasures.awaitsRoll(closed())) {
+            return task;
+        }
+        if (state.active().baseOffset() <= task.fromOffset()) {
+            finish(state::roll);
+            state.touch();
+            publish.run();
+        }
+        return null;
+    }
+
+    /** Plans the task that {@link #dueErasure} returned in the same loop iteration. */
+    public LogCompaction begin(RecordErasure.Task task, CompactionLimits limits)
+            throws IOException {
+        finish(state::finishChange);
+        List<ClosedSegment> closed = closed();
+        closed.removeIf(each -> each.baseOffset() >= task.toOffset());
+        long count =
+                state.segments.stream().filter(each -> each.baseOffset() < task.toOffset()).count();
+        LogCompaction.Plan plan = plan((int) count, closed);
+        return new LogCompaction(plan, state.erasures.begin(plan, task), limits);
     }
 
     private BooleanSupplier cancellation() {
@@ -161,6 +200,13 @@ public final class Compactions {
         Ready ready = compaction.ready();
         if (ready == null) {
             return false;
+        }
+        if (compaction.cleaning() instanceof RecordErasure erasure) {
+            state.erasures.onStored(erasure.mark());
+            if (ready.endOffset() <= state.segments.getFirst().baseOffset()) {
+                // Starting again could take longer than the next deletion by retention.
+                return true;
+            }
         }
         long oldBytes = ready.old().stream().mapToLong(Segment::sizeBytes).sum();
         return orFail(() -> {
@@ -271,15 +317,20 @@ public final class Compactions {
         }
     }
 
-    /** Records the clean offset of a completed compaction. */
+    /** Records the result of a completed pass. */
     public void end(LogCompaction ended, long nowMs) {
-        if (!ended.isCancelled()) {
-            state.onCompacted(
-                    new Compacted(
-                            ended.cleanOffset(),
-                            nowMs,
-                            state.compacted().savedBytes() + ended.savedBytes()));
-            publish.run();
+        if (ended.isCancelled()) {
+            return;
         }
+        switch (ended.cleaning()) {
+            case KeyCompaction keys ->
+                    state.onCompacted(
+                            new Compacted(
+                                    keys.cleanOffset(),
+                                    nowMs,
+                                    state.compacted().savedBytes() + ended.savedBytes()));
+            case RecordErasure erasure -> state.erasures.end(erasure, nowMs);
+        }
+        publish.run();
     }
 }

@@ -127,6 +127,7 @@ public final class LogRecovery {
         long trustedFrom = producers.hasFoundDamage() ? state.endOffset() : checkedFromOffset;
         state.resetAbortedCheck(Math.min(trustedFrom, state.endOffset()));
         makeDurable();
+        state.erasures.recover();
         state.active().closeIdleIndexes();
         return new RecoveryReport(
                 directory,

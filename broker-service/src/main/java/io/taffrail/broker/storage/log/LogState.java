@@ -34,6 +34,8 @@ final class LogState {
     final TailCopy tailCopy = new TailCopy();
     final StartSnapshot startSnapshot = new StartSnapshot();
 
+    final LogErasures erasures;
+
     private LogConfig config;
     private LeaderEpochs epochs;
     private long logStartOffset;
@@ -97,6 +99,7 @@ final class LogState {
         this.producers = producers;
         this.epochs = epochs;
         this.syncedEpochs = epochs;
+        this.erasures = new LogErasures(this);
     }
 
     LogConfig config() {
@@ -237,6 +240,7 @@ final class LogState {
         syncedOffset = Math.min(syncedOffset, offset);
         truncateEpochsTo(offset);
         abortedCheck.truncateTo(offset);
+        erasures.onTruncated();
         areProducersKnown = false;
     }
 
@@ -262,6 +266,7 @@ final class LogState {
             generation.incrementAndGet();
         }
         config = next;
+        erasures.review();
     }
 
     /** Hides the records before the offset; false if they were hidden already. */
@@ -277,6 +282,13 @@ final class LogState {
 
     Segment active() {
         return segments.get(segments.size() - 1);
+    }
+
+    /** The clock also counts, since a timestamp may be missing or in the future. */
+    long activeSinceMs(long nowMs) throws IOException {
+        Segment active = active();
+        long sinceMs = active.usedSinceMs(nowMs);
+        return active.firstTimestamp() >= 0 ? Math.min(sinceMs, active.firstTimestamp()) : sinceMs;
     }
 
     /**
@@ -409,6 +421,7 @@ final class LogState {
                 hasAborted,
                 abortedCheck,
                 epochs,
-                compacted);
+                compacted,
+                erasures.erased());
     }
 }

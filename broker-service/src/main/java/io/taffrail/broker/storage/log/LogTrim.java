@@ -26,6 +26,9 @@ final class LogTrim {
     /** A short disk makes a tiered log upload its active segment from this size on. */
     private static final long SCARCE_ROLL_BYTES = 1 << 20;
 
+    /** Time for the readers that have just taken a view to use it. */
+    private static final long READERS_MS = 1_000;
+
     private final LogState state;
     private final RetiredSegments retired;
 
@@ -45,6 +48,12 @@ final class LogTrim {
         // After a reset, the retired files show recovery that the earlier segments were not lost.
         if (!isStartStale() || isScarce()) {
             retired.deleteDue(nowMs);
+        }
+    }
+
+    void deleteRetiredSoon(long nowMs) {
+        if (!isStartStale()) {
+            retired.deleteDue(READERS_MS, nowMs);
         }
     }
 
@@ -158,14 +167,8 @@ final class LogTrim {
         if (!state.config().hasCompactionDeadline() || active.sizeBytes() == 0) {
             return false;
         }
-        return nowMs - activeSinceMs(nowMs) > state.config().compaction().lagMaxMs() && roll();
-    }
-
-    /** The clock also counts, since a timestamp may be missing or in the future. */
-    private long activeSinceMs(long nowMs) throws IOException {
-        Segment active = state.active();
-        long sinceMs = active.usedSinceMs(nowMs);
-        return active.firstTimestamp() >= 0 ? Math.min(sinceMs, active.firstTimestamp()) : sinceMs;
+        return nowMs - state.activeSinceMs(nowMs) > state.config().compaction().lagMaxMs()
+                && roll();
     }
 
     /** By the records' timestamps. */

@@ -53,7 +53,7 @@ public final class PartitionLog {
             StorageFailure onFailure) {
 
         this.state = state;
-        this.retired = new RetiredSegments(state.disk);
+        this.retired = new RetiredSegments(state.disk, start.beforeTruncation()::eraseJournal);
         this.appender = new Appender(state, validator);
         this.sync = new LogSync(state);
         this.truncation = new LogTruncation(state, sync, start.beforeTruncation(), retired);
@@ -125,7 +125,11 @@ public final class PartitionLog {
     }
 
     public void configure(LogConfig config) {
+        boolean hasOtherErasures = !config.erasures().equals(state.config().erasures());
         state.configure(config);
+        if (hasOtherErasures) {
+            publish();
+        }
         if (!config.isSyncedBeforeAck()) {
             // Its unsynced records now count as durable, so they must survive the process.
             attempt(() -> {
@@ -378,6 +382,11 @@ public final class PartitionLog {
                 publish();
             }
         });
+    }
+
+    /** Deletes retired segments without waiting for {@code file.delete.delay.ms}. */
+    public void deleteRetiredSoon(long nowMs) {
+        attempt(() -> trim.deleteRetiredSoon(nowMs));
     }
 
     /**

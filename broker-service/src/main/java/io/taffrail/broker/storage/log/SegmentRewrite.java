@@ -1,10 +1,12 @@
 package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.HeapLimits;
+import io.taffrail.broker.storage.compact.BatchEraser;
 import io.taffrail.broker.storage.compact.NewSegment;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.segment.SegmentBatches;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.ExpiryMark;
 import io.taffrail.protocol.records.GapBatch;
 import java.io.IOException;
@@ -32,6 +34,7 @@ public final class SegmentRewrite {
     private final NewSegment target;
     private final BatchHeader header = new BatchHeader();
 
+    private final long erasureSequence;
     private long nextOffset;
 
     private SegmentRewrite(
@@ -47,6 +50,7 @@ public final class SegmentRewrite {
         this.endOffset = endOffset;
         this.intactUpToOffset = intactUpToOffset;
         this.nextOffset = damaged.baseOffset();
+        this.erasureSequence = state.erasures.lastSequence();
 
         this.own =
                 new SegmentBatches(
@@ -157,9 +161,22 @@ public final class SegmentRewrite {
             return true;
         }
         leaveGap(first);
-        target.add(batch);
+        target.add(withoutErased(batch));
         nextOffset = next;
         return true;
+    }
+
+    /** The other replica may not have erased its own copy yet. */
+    private ByteBuffer withoutErased(ByteBuffer batch) throws IOException {
+        try (BatchEraser eraser = state.erasures.eraser(header.baseOffset())) {
+            if (eraser != null && eraser.erase(batch, 0) instanceof ByteBuffer left) {
+                state.noteCompaction(new BatchHeader().wrap(left, 0));
+                return left;
+            }
+            return batch;
+        } catch (CorruptBatchException e) {
+            throw new IOException("cannot erase records from a copied batch: " + e.getMessage(), e);
+        }
     }
 
     /** Writes gap batches for offsets at which the other replica has no records. */
@@ -183,9 +200,9 @@ public final class SegmentRewrite {
         return damaged.baseOffset();
     }
 
-    /** Whether the segment that it replaces is still in the log. */
+    /** Whether the segment that it replaces is still in the log, and it has missed no erasure. */
     boolean isCurrent() {
-        return state.segments.contains(damaged);
+        return state.segments.contains(damaged) && state.erasures.lastSequence() <= erasureSequence;
     }
 
     /** Replaces the damaged segment with the new one. */

@@ -50,6 +50,7 @@ public final class LogView implements ReadableLog {
     private final long activeSizeBytes;
     private final LeaderEpochs leaderEpochs;
     private final Compacted compacted;
+    private final Erased erased;
 
     public LogView(
             long logStartOffset,
@@ -62,7 +63,8 @@ public final class LogView implements ReadableLog {
             boolean hasAborted,
             AbortedCheck abortedCheck,
             LeaderEpochs leaderEpochs,
-            Compacted compacted) {
+            Compacted compacted,
+            Erased erased) {
         this.logStartOffset = logStartOffset;
         this.endOffset = endOffset;
         this.syncedOffset = syncedOffset;
@@ -75,6 +77,7 @@ public final class LogView implements ReadableLog {
         this.activeSizeBytes = segments[segments.length - 1].sizeBytes();
         this.leaderEpochs = leaderEpochs;
         this.compacted = compacted;
+        this.erased = erased;
     }
 
     @Override
@@ -184,6 +187,15 @@ public final class LogView implements ReadableLog {
     /** The end of the epoch in this log, as OffsetForLeaderEpoch reports it. */
     public LeaderEpochs.EpochEnd endOffsetFor(int epoch) {
         return leaderEpochs.endOffsetFor(epoch, endOffset);
+    }
+
+    public Erased erased() {
+        return erased;
+    }
+
+    /** Whether the first segment begins before the log start offset. */
+    public boolean mayHavePurgedRecords() {
+        return segments[0].baseOffset() < logStartOffset;
     }
 
     public Compacted compacted() {

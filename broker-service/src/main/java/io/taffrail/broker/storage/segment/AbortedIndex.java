@@ -52,6 +52,18 @@ public final class AbortedIndex {
                         .putLong(aborted.lastStableOffset()));
     }
 
+    public void copyTo(AbortedIndex target) throws IOException {
+        Entries entries = file.entries();
+        for (int slot = 0; slot < entries.count(); slot++) {
+            target.append(
+                    new AbortedTransaction(
+                            entries.longAt(slot, PRODUCER_AT),
+                            entries.longAt(slot, FIRST_AT),
+                            entries.longAt(slot, LAST_AT),
+                            entries.longAt(slot, STABLE_AT)));
+        }
+    }
+
     /**
      * Finds the transactions with records in the offset range; the end is exclusive.
      *

@@ -24,26 +24,37 @@ public final class RetiredSegments {
     private static final Logger LOG = LoggerFactory.getLogger(RetiredSegments.class);
 
     private final LogDisk disk;
+    private final Runnable onRetired;
     private final List<Retired> retired = new ArrayList<>();
 
     private record Retired(Segment segment, long delayMs, long sinceMs) {}
 
-    public RetiredSegments(LogDisk disk) {
+    /**
+     * @param onRetired erases the copies of the records in the journal
+     */
+    public RetiredSegments(LogDisk disk, Runnable onRetired) {
         this.disk = disk;
+        this.onRetired = onRetired;
     }
 
     public void add(Segment segment, long delayMs, long nowMs) throws IOException {
         segment.renameAsDeleted();
         retired.add(new Retired(segment, delayMs, nowMs));
+        onRetired.run();
     }
 
     /** The delay for readers is skipped while producers are waiting for space. */
     public void deleteDue(long nowMs) {
+        deleteDue(Long.MAX_VALUE, nowMs);
+    }
+
+    public void deleteDue(long delayMsMax, long nowMs) {
         FreeSpace space = disk.volume().space();
         for (var all = retired.iterator(); all.hasNext(); ) {
             Retired each = all.next();
             long ageMs = space.isLow() ? Long.MAX_VALUE : nowMs - each.sinceMs;
-            if ((ageMs >= each.delayMs || space.isScarce()) && !each.segment.isPinned()) {
+            if ((ageMs >= Math.min(each.delayMs, delayMsMax) || space.isScarce())
+                    && !each.segment.isPinned()) {
                 boolean isUnused = ageMs >= SEND_MS_MAX || !each.segment.wasServed();
                 disk.volume().deletions().execute(() -> delete(each.segment, isUnused));
                 if (isUnused) {

@@ -94,6 +94,14 @@ public final class Segment {
         return segment;
     }
 
+    /** Adds an index of aborted transactions to a {@link #temporary} segment. */
+    public AbortedIndex temporaryAborted(String suffix) {
+        AbortedIndex index = abortedOrNew(false);
+        SegmentFile indexFile = index.file().segmentFile();
+        indexFile.locateAt(indexFile.pathWith(suffix));
+        return index;
+    }
+
     /** Reopens this closed segment for reading after its log file was renamed. */
     public Segment reopenAt(Path logFile) {
         var reopened =
@@ -107,6 +115,12 @@ public final class Segment {
         reopened.file.locateAt(logFile);
         reopened.offsetIndex.file().segmentFile().locateAt(offsetIndex.file().segmentFile().path());
         reopened.timeIndex.file().segmentFile().locateAt(timeIndex.file().segmentFile().path());
+        if (aborted instanceof AbortedIndex index && !index.file().isAbsent()) {
+            reopened.abortedOrNew(true)
+                    .file()
+                    .segmentFile()
+                    .locateAt(index.file().segmentFile().path());
+        }
         reopened.verified.add(0, sizeBytes);
         return reopened;
     }

@@ -68,6 +68,9 @@ public final class LogFixture {
                         isClean,
                         new BeforeTruncation() {
                             @Override
+                            public void eraseJournal() {}
+
+                            @Override
                             public void lowerRecoveryPoint(long offset) {
                                 recoveryPoint = Math.min(recoveryPoint, offset);
                             }

@@ -318,6 +318,30 @@ class ImageCodecTest {
                         new LogReport(
                                 LogReport.Condition.DAMAGED, 5, 10, 90, LogReport.UNKNOWN_END)),
                 new MetadataEvent.UncleanEpochRestored(new UUID(5, 6), 3, 17),
+                new MetadataEvent.ErasureRecorded(
+                        new Erasure(
+                                9,
+                                8,
+                                new ErasureRequest(
+                                        new UUID(1, 2),
+                                        "User:a",
+                                        3,
+                                        List.of(
+                                                new ErasedTopic(
+                                                        new UUID(5, 6),
+                                                        "t",
+                                                        KeyDigests.of(List.of(new byte[] {1})),
+                                                        List.of(new ErasedTopic.End(7, 8))))),
+                                new ErasureProgress(List.of(), 10, 11))),
+                new MetadataEvent.ErasureProgressed(
+                        9,
+                        new ErasureProgress(
+                                List.of(
+                                        new ErasureReport(
+                                                9, 1, ErasureReport.Stage.ERASING, 50, "why")),
+                                0,
+                                0)),
+                new MetadataEvent.ErasureForgotten(9, List.of(new UUID(5, 6))),
                 new MetadataEvent.LossChanged(
                         new Loss.Key(new UUID(5, 6), "g", Loss.Kind.UNFINISHED),
                         new LossReport(1, 2, List.of(new Loss.Range(3, 4, 9, 2)), true)),

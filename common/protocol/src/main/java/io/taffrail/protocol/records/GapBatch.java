@@ -39,6 +39,15 @@ public final class GapBatch {
         return finished(batch, full.maxTimestamp());
     }
 
+    /** Like {@link #emptied}, but it still belongs to its transaction, which may be open. */
+    public static ByteBuffer inTransactionOf(BatchHeader full) {
+        ByteBuffer batch = emptied(full);
+        var header = new BatchHeader().wrap(batch, 0);
+        header.attributes(full.attributes() & BatchHeader.TRANSACTIONAL_FLAG);
+        header.updateCrc();
+        return batch;
+    }
+
     /**
      * The part of a gap from an offset on. A follower's log may end inside one of its leader's
      * gaps.

@@ -53,6 +53,7 @@ public record ScheduledRecord(
             "use a time with a zone between the years 1970 and 2286, such as 2026-11-20T10:00:00Z, or milliseconds since the epoch";
 
     private static final ByteBuffer AT_BYTES = UTF_8.encode(AT);
+    private static final ByteBuffer KEY_BYTES = UTF_8.encode(KEY);
     private static final ByteBuffer CANCELLED_BYTES = UTF_8.encode(CANCELLED);
     private static final ByteBuffer RELEASED_BYTES = UTF_8.encode(RELEASED);
     private static final byte[] TRUE = "true".getBytes(UTF_8);
@@ -97,6 +98,24 @@ public record ScheduledRecord(
     public static long dueMs(BatchReader stored) {
         ByteBuffer time = LastHeader.of(stored, AT_BYTES);
         return time == null ? NO_TIME : parseTime(new String(copy(time), UTF_8));
+    }
+
+    /** The key that a stored record would be delivered with; null for a tombstone. */
+    public static @Nullable ByteBuffer deliveredKey(BatchReader stored) {
+        if (stored.valueLength() < 0) {
+            return null;
+        }
+        if (LastHeader.of(stored, KEY_BYTES) instanceof ByteBuffer key) {
+            return key;
+        }
+        try {
+            // A header without a value means that the record has no key.
+            return PackedHeaders.of(stored).stream().anyMatch(each -> each.key().equals(KEY))
+                    ? null
+                    : stored.key();
+        } catch (CorruptBatchException e) {
+            throw new IllegalStateException("The headers of a parsed record are invalid.", e);
+        }
     }
 
     public static boolean hasTime(BatchReader stored) {
