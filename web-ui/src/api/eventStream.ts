@@ -12,8 +12,15 @@ export async function readEvents(
   path: string,
   onEvents: (events: StreamEvent[]) => void,
   signal: AbortSignal,
+  body?: unknown,
 ): Promise<void> {
-  const response = await fetch(prefix + path, { headers: { Accept: "text/event-stream" }, signal });
+  const headers = { Accept: "text/event-stream" };
+  const response = await fetch(
+    prefix + path,
+    body === undefined
+      ? { headers, signal }
+      : { method: "POST", headers: { ...headers, "Content-Type": "application/json" }, body: JSON.stringify(body), signal },
+  );
   if (!response.ok || response.body === null) throw new Refused(await problemOf(response));
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   const events: StreamEvent[] = [];

@@ -31,8 +31,11 @@ export const PLAN_CHANGED = 40_901;
 
 const withParameter = (path: string, parameter: string) => `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
 
-export function dryRun<P extends Planned>({ method, path, body }: Change): Promise<P> {
-  return send<P>(method, withParameter(path, "dry_run=true"), body);
+export const asDryRun = (change: Change): Change => ({ ...change, path: withParameter(change.path, "dry_run=true") });
+
+export function dryRun<P extends Planned>(change: Change): Promise<P> {
+  const { method, path, body } = asDryRun(change);
+  return send<P>(method, path, body);
 }
 
 /** The request that applies exactly this plan, or fails because its target has changed. */

@@ -1,9 +1,9 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { type ReactNode, useEffect, useId } from "react";
+import { type ReactNode, useEffect, useId, useRef } from "react";
 import { asCurl, carryOut } from "../api/admin";
 import type { Change } from "../api/change";
 import { gatewayAddress } from "../api/gateway";
-import { applying, dryRun, type Plan, PLAN_CHANGED, type Planned, targetChanged } from "../api/plan";
+import { applying, asDryRun, dryRun, type Plan, PLAN_CHANGED, type Planned, targetChanged } from "../api/plan";
 import type { Problem } from "../api/types";
 import { useAction } from "../api/useAction";
 import { useSettled } from "../app/useSettled";
@@ -18,6 +18,8 @@ import { Effects } from "./Effects";
 /** Given directly, or computed from the plan, which is undefined until the dry run returns. */
 type FromPlan<P, T> = T | ((plan: P | undefined) => T);
 
+type Sender = (change: Change, signal: AbortSignal) => Promise<unknown>;
+
 interface ConfirmProps<P extends Planned> {
   title: string;
   onClose: () => void;
@@ -27,6 +29,8 @@ interface ConfirmProps<P extends Planned> {
   apply?: (plan: P) => Change | null;
   /** Why the plan is not what the user chose on the page; null if it is. Text is reported as a changed target. */
   mismatch?: (plan: P) => string | Problem | null;
+  /** Sends the dry run and the request, if they can take long. The signal fires when the result is no longer wanted. */
+  send?: Sender;
   /** False until the user has typed a required confirmation. */
   isConfirmed?: boolean;
   /** The equivalent `taffrail` command, if there is one. */
@@ -42,13 +46,14 @@ interface ConfirmProps<P extends Planned> {
 }
 
 /** The dry run of a request. It is repeated only when the request changes or the user refreshes it. */
-function usePlan<P extends Planned>(change: Change | null) {
+function usePlan<P extends Planned>(change: Change | null, send: Sender | undefined) {
   const cache = useQueryClient();
   const body = change?.body instanceof File ? [change.body.name, change.body.lastModified] : change?.body;
   const request = JSON.stringify([change?.method, change?.path, body]);
   const options = {
     queryKey: ["plan", useId(), request],
-    queryFn: () => dryRun<P>(change!),
+    queryFn: (context: { signal: AbortSignal }) =>
+      send === undefined ? dryRun<P>(change!) : (send(asDryRun(change!), context.signal) as Promise<P>),
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
     retry: false,
@@ -74,6 +79,7 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
     change,
     apply,
     mismatch,
+    send,
     isConfirmed = true,
     command,
     children,
@@ -83,7 +89,9 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
     isSecret = false,
     onDone,
   } = props;
-  const { request, plan, problem: rejection, refresh } = usePlan<P>(change);
+  const { request, plan, problem: rejection, refresh } = usePlan<P>(change, send);
+  const inFlight = useRef<AbortController | null>(null);
+  useEffect(() => () => inFlight.current?.abort(), []);
   const hasLeft = useClosedByNavigation(onClose);
   const requestFor = (planned: P): Change | null => {
     const chosen = apply === undefined ? change : apply(planned);
@@ -92,7 +100,8 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
   const sending = useAction(async () => {
     const sent = plan === undefined ? change : requestFor(plan);
     if (sent === null) return;
-    const response = await carryOut(sent);
+    inFlight.current = new AbortController();
+    const response = await (send === undefined ? carryOut(sent) : send(sent, inFlight.current.signal));
     if (hasLeft()) return;
     onClose();
     onDone?.(response);

@@ -30,6 +30,7 @@ const ProduceDialog = lazy(() =>
   import("../playground/ProduceDialog").then((module) => ({ default: module.ProduceDialog })),
 );
 const CreateTopic = lazy(() => import("../topics/CreateTopic").then((module) => ({ default: module.CreateTopic })));
+const EraseKeys = lazy(() => import("./EraseKeys").then((module) => ({ default: module.EraseKeys })));
 const ImportCsv = lazy(() => import("../csv/ImportCsv").then((module) => ({ default: module.ImportCsv })));
 const PurgeTopic = lazy(() => import("./PurgeTopic").then((module) => ({ default: module.PurgeTopic })));
 
@@ -72,7 +73,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
   const nowMs = useNow(TICK_MS);
   const navigate = route.useNavigate();
   const showsRecords = useMatchRoute()({ to: "/topics/$topic/records" }) !== false;
-  const [dialog, setDialog] = useState<"copy" | "csv" | "delete" | "grow" | "produce" | "purge" | null>(null);
+  const [dialog, setDialog] = useState<"copy" | "csv" | "delete" | "erase" | "grow" | "produce" | "purge" | null>(null);
   const compaction = compactionOf(Object.values(about.partitionsById));
   const may = (operation: string) => about.allowed.includes(operation);
   const { mirror } = about;
@@ -120,6 +121,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
                   onSelect: () => setDialog("copy"),
                 },
                 mayChange("DELETE") && { name: "Delete records", isDanger: true, onSelect: () => setDialog("purge") },
+                mayChange("DELETE") && { name: "Erase keys", isDanger: true, onSelect: () => setDialog("erase") },
                 may("DELETE") && { name: "Delete topic", isDanger: true, onSelect: () => setDialog("delete") },
               ]}
             />
@@ -211,6 +213,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
         {dialog === "produce" && <ProduceDialog topic={name} onClose={() => setDialog(null)} />}
         {dialog === "csv" && <ImportCsv topic={about} onClose={() => setDialog(null)} />}
         {dialog === "copy" && <CreateTopic like={name} onClose={() => setDialog(null)} />}
+        {dialog === "erase" && <EraseKeys topic={about} onClose={() => setDialog(null)} />}
         {dialog === "purge" && <PurgeTopic topic={about} onClose={() => setDialog(null)} />}
       </Suspense>
       {dialog === "grow" && <AddPartitions topic={about} onClose={() => setDialog(null)} />}

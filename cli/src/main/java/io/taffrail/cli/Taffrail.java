@@ -17,6 +17,7 @@ import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.connector.ConnectorCommand;
 import io.taffrail.cli.doctor.DoctorCommand;
 import io.taffrail.cli.gateway.BrokerCommand;
+import io.taffrail.cli.gateway.EraseCommand;
 import io.taffrail.cli.gateway.InboundCommand;
 import io.taffrail.cli.gateway.LossCommand;
 import io.taffrail.cli.gateway.QueueAdminCommand;
@@ -69,6 +70,7 @@ public final class Taffrail {
                     TopicCommand.class,
                     ProduceCommand.class,
                     ConsumeCommand.class,
+                    EraseCommand.class,
                     SqlCommand.class,
                     GroupCommand.class,
                     LossCommand.class,

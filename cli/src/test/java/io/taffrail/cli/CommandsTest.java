@@ -47,6 +47,7 @@ class CommandsTest {
                     "topic import",
                     "topic delete",
                     "produce",
+                    "erase",
                     "group reset",
                     "group delete",
                     "broker drain",

@@ -87,7 +87,17 @@ public final class GatewayClient {
      * @throws CommandFailure if the gateway is unreachable or rejects the request
      */
     public EventLines events(String path) throws InterruptedException {
-        HttpRequest request = request(path).setHeader("Accept", "text/event-stream").GET().build();
+        return events(request(path).GET());
+    }
+
+    /** The same for the response to a POST. */
+    EventLines events(String path, Object body) throws InterruptedException {
+        byte[] json = JsonMapper.shared().writeValueAsBytes(body);
+        return events(HttpRequest.newBuilder(withBody("POST", path, json), (_, _) -> true));
+    }
+
+    private EventLines events(HttpRequest.Builder builder) throws InterruptedException {
+        HttpRequest request = builder.setHeader("Accept", "text/event-stream").build();
         HttpResponse<Stream<String>> response;
         try {
             // The client stays open while its response is read.

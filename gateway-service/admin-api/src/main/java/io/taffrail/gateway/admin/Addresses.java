@@ -104,6 +104,10 @@ final class Addresses {
                 "crn:///kafka=" + clusterId + "/broker=" + broker + "/drain");
     }
 
+    Metadata erasure(String id) {
+        return new Metadata(of("erasures", id), "crn:///kafka=" + clusterId + "/erasure=" + id);
+    }
+
     Metadata quorum() {
         return new Metadata(of("quorum"), "crn:///kafka=" + clusterId + "/quorum");
     }

@@ -13,6 +13,7 @@ import io.taffrail.gateway.admin.ClustersController;
 import io.taffrail.gateway.admin.ConsumerGroups;
 import io.taffrail.gateway.admin.ConsumerGroupsController;
 import io.taffrail.gateway.admin.ElectionsController;
+import io.taffrail.gateway.admin.ErasuresController;
 import io.taffrail.gateway.admin.Failures;
 import io.taffrail.gateway.admin.GroupLagsController;
 import io.taffrail.gateway.admin.GroupOffsetsController;
@@ -44,6 +45,7 @@ import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.clusterclient.GroupAdmin;
 import io.taffrail.gateway.clusterclient.LocalGroups;
 import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.erasure.Eraser;
 import io.taffrail.gateway.lag.FirstUnread;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.IncrementalLags;
@@ -51,8 +53,11 @@ import io.taffrail.gateway.lag.LagRounds;
 import io.taffrail.gateway.lag.LagSeries;
 import io.taffrail.gateway.lag.LagWatch;
 import io.taffrail.gateway.lag.TopicChanges;
+import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.EndpointAliases;
 import io.taffrail.gateway.rest.v2.BrokersController;
+import io.taffrail.gateway.search.Searches;
+import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.security.Passwords;
 import java.nio.file.Path;
@@ -114,6 +119,15 @@ class AdministrationConfiguration {
     RebalanceController rebalanceController(
             Cluster cluster, ClusterMetadata metadata, GatewayTime time) {
         return new RebalanceController(cluster, metadata, time.clock());
+    }
+
+    @Bean
+    ErasuresController erasuresController(
+            Cluster cluster, WebhookWorkers webhooks, PartitionReader reader) {
+        QueueServices services = webhooks.services().queues();
+        var searches = new Searches(reader, services.schemas(), services.memory().reading());
+        return new ErasuresController(
+                cluster, services.metadata(), new Eraser(webhooks, searches), services.clock());
     }
 
     @Bean

@@ -2,6 +2,7 @@ package io.taffrail.gateway.clusterclient;
 
 import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ErasureRequest;
 import io.taffrail.kernel.metadata.Loss;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,9 @@ public interface ClusterOperations {
 
     /** Adds losses to their reports, and dismisses other reports. It has no effect if repeated. */
     CompletableFuture<CallResult<Done>> changeLosses(List<Loss> added, List<Loss.Key> dismissed);
+
+    /** Records an erasure for the brokers. It has no effect if repeated. */
+    CompletableFuture<CallResult<Done>> startErasure(ErasureRequest request);
 
     /**
      * Starts, replaces or cancels reassignments, each independently.

@@ -40,6 +40,14 @@ final class SharedFetch {
     private final AtomicLong logStartOffset = new AtomicLong(-1);
     private volatile boolean isStopped;
 
+    /** The latest erasure that a subscriber has reported. */
+    private final AtomicLong erasure = new AtomicLong();
+
+    private volatile Outdated outdated = new Outdated(0, -1);
+
+    /** The offsets below this end were fetched before that erasure. */
+    private record Outdated(long erasure, long endOffset) {}
+
     /** The memory of the ring. Owned by the fetch's thread. */
     private long keptBytes;
 
@@ -116,6 +124,21 @@ final class SharedFetch {
         return offset < logStartOffset.get();
     }
 
+    /**
+     * Whether that ring can have an erased record at the offset. It keeps such chunks, so that
+     * subscribers that are slightly behind do not count as slow.
+     *
+     * @param hiddenSequence the topic's, in the current metadata
+     */
+    boolean isOutdated(Ring seen, long offset, long hiddenSequence) {
+        Outdated known = outdated;
+        if (known.erasure() < hiddenSequence) {
+            erasure.accumulateAndGet(hiddenSequence, Math::max);
+            return offset < seen.endOffset();
+        }
+        return offset < Math.min(known.endOffset(), seen.endOffset());
+    }
+
     /** Requests the log start now, and returns whether the leader has reported it. Blocks. */
     boolean refreshLogStart() {
         return reader.offset(partition, PartitionReader.EARLIEST)
@@ -126,6 +149,10 @@ final class SharedFetch {
 
     private void run() {
         while (!isStopped && ring.failure() == null) {
+            long latest = erasure.get();
+            if (latest != outdated.erasure() || ring.endOffset() < outdated.endOffset()) {
+                outdated = new Outdated(latest, ring.endOffset());
+            }
             if (ring.endOffset() < 0) {
                 findEnd();
             } else {

@@ -10,6 +10,8 @@ import io.taffrail.gateway.stream.Subscription.Cursor;
 import io.taffrail.kernel.config.RetentionHold;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ErasuresImage;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.DownloadTurns;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
@@ -68,6 +70,7 @@ public final class SubscriptionRunner {
 
     private boolean hasReadPermit;
     private boolean hasEnded;
+    private ErasuresImage erasures = MetadataImage.EMPTY.erasures();
 
     /**
      * @param nanoTime a monotonic clock for heartbeats
@@ -316,7 +319,7 @@ public final class SubscriptionRunner {
             catchUpReader.forget();
             return sendCatchUp(cursor);
         }
-        if (ring.serves(position)) {
+        if (!isOutdated(cursor, shared, ring) && ring.serves(position)) {
             subscription.joined(cursor);
             downloads.onIdle(cursor.partition());
             return send(cursor, ring.covering(position));
@@ -343,6 +346,18 @@ public final class SubscriptionRunner {
         send(cursor, encoded);
         onCaughtUpFrom(position, cursor, encoded);
         return true;
+    }
+
+    /** After an erasure, records that were fetched before it are fetched again. */
+    private boolean isOutdated(Cursor cursor, SharedFetch shared, SharedFetch.Ring ring) {
+        MetadataImage image = metadata.image();
+        if (image.erasures() != erasures) {
+            erasures = image.erasures();
+            catchUpReader.forget();
+        }
+        UUID topicId = cursor.topicId();
+        return topicId != null
+                && shared.isOutdated(ring, cursor.position(), erasures.hiddenSequence(topicId));
     }
 
     /** A slow receiver takes a chunk in several parts. */

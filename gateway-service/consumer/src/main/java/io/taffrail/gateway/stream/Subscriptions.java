@@ -45,7 +45,7 @@ public final class Subscriptions {
     private Positions positionsFor(Isolation isolation) {
         return new Positions(
                 fetches.reader(isolation),
-                topic -> EmptyOffsets.mayBeIn(metadata.image(), tables.isCompacted(topic)));
+                topic -> EmptyOffsets.mayBeIn(metadata.image(), topic, tables.isCompacted(topic)));
     }
 
     /** The selected partitions: all of each topic, or the given ones. */

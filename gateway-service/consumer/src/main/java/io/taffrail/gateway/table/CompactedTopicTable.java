@@ -41,6 +41,7 @@ final class CompactedTopicTable {
     private static final Backoff BACKOFF = new Backoff(100, 1_000);
 
     private final UUID topicId;
+    private final long erasure;
     private final String topic;
     private final Supplier<List<TopicPartition>> all;
     private final KeyVersions keys;
@@ -84,6 +85,7 @@ final class CompactedTopicTable {
      */
     CompactedTopicTable(
             TopicImage topic,
+            long erasure,
             Supplier<List<TopicPartition>> all,
             KeyVersions keys,
             MemoryPool pool,
@@ -91,6 +93,7 @@ final class CompactedTopicTable {
             Clock clock,
             Scheduler scheduler) {
         this.topicId = topic.id();
+        this.erasure = erasure;
         this.topic = topic.name();
         this.all = all;
         this.keys = keys;
@@ -103,6 +106,11 @@ final class CompactedTopicTable {
 
     UUID topicId() {
         return topicId;
+    }
+
+    /** The topic's latest erasure when the table began to read. After another, it is rebuilt. */
+    long erasure() {
+        return erasure;
     }
 
     /** The index depends on the key schemas, so it is rebuilt when they change. */

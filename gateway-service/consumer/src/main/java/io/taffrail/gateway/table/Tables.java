@@ -175,7 +175,7 @@ public final class Tables implements TableSource, AutoCloseable {
                 ErrorCode.INVALID_RECORD,
                 "topic "
                         + topic
-                        + " is not compacted, so it cannot be used as a table: read a key's records with filter=key=KEY, or create another topic with cleanup.policy=compact");
+                        + " is not compacted, so it cannot be used as a table: read a key's records with filter=key=KEY, or remove them with `taffrail erase`. For a table, create another topic with cleanup.policy=compact");
     }
 
     private CallResult<CompactedTopicTable> tableOf(Name name) {
@@ -195,6 +195,7 @@ public final class Tables implements TableSource, AutoCloseable {
             if (known != null
                     && known.topicId().equals(topic.id())
                     && known.hasKeys(keys)
+                    && known.erasure() == erasure(topic.id())
                     && !known.isOver()) {
                 return known;
             }
@@ -210,12 +211,17 @@ public final class Tables implements TableSource, AutoCloseable {
     private CompactedTopicTable newTable(TopicImage topic, KeyVersions keys, Isolation isolation) {
         return new CompactedTopicTable(
                 topic,
+                erasure(topic.id()),
                 () -> partitions(topic.name()),
                 keys,
                 pool,
                 reader.of(isolation),
                 clock,
                 scheduler);
+    }
+
+    private long erasure(UUID topicId) {
+        return metadata.image().erasures().hiddenSequence(topicId);
     }
 
     /** The topic's partitions at the time of the call. */

@@ -121,7 +121,17 @@ final class MemoryBroker {
         skewMs += 2;
         partitions.tidy(Long.MAX_VALUE);
         loops.settle();
-        PartitionCompaction partition = partitions.find(key.topic(), key.partition()).compacting();
+        clean(partitions.find(key.topic(), key.partition()).compacting());
+    }
+
+    /** Runs the cleaner once over each log that has not applied its erasures. */
+    void erase() {
+        partitions.all().stream()
+                .filter(each -> each.view() != null && each.view().log().erased().isBehind())
+                .forEach(each -> clean(each.compacting()));
+    }
+
+    private void clean(PartitionCompaction partition) {
         LogCompaction compaction = loops.join(partition.begin(COMPACTION));
         if (compaction == null) {
             return;

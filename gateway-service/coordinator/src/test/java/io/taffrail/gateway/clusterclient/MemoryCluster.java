@@ -348,6 +348,11 @@ public final class MemoryCluster extends MemoryFaults
         due.keySet().forEach(key -> configure(topic, key, before.get(key)));
     }
 
+    /** Lets every broker's cleaner continue the erasures. */
+    public void runErasures() {
+        brokers.values().forEach(MemoryBroker::erase);
+    }
+
     /**
      * Omits the batch that contains the offset from all later fetches, as if compaction had left
      * nothing of it.

@@ -83,6 +83,14 @@ public interface KnownSchemas {
     /** Like {@code latest}, for all versions that are not deleted, by version number. */
     CallResult<SortedMap<Integer, KnownSchema>> versions(String subject);
 
+    /**
+     * False only if no schema that was registered before the call can apply to the topic's keys.
+     * Rejected until the registry is loaded.
+     */
+    default CallResult<Boolean> mayEncodeKeys(String topic) {
+        return CallResult.of(true);
+    }
+
     /** Whether the subject has soft-deleted versions, which stored records may still use. */
     default boolean hasDeletedVersions(String subject) {
         return false;

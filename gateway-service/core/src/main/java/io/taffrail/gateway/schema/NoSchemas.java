@@ -1,6 +1,8 @@
 package io.taffrail.gateway.schema;
 
 import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
+import io.taffrail.gateway.schema.KnownSchemas.RelatedSchema;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
@@ -62,5 +64,10 @@ final class NoSchemas implements KnownSchemas {
     public CallResult<KnownSchema> register(String subject, SchemaType type, String text) {
         return CallResult.failure(
                 ErrorCode.INVALID_REQUEST, "this gateway has no schema registry to register it in");
+    }
+
+    @Override
+    public CallResult<Boolean> mayEncodeKeys(String topic) {
+        return CallResult.of(false);
     }
 }

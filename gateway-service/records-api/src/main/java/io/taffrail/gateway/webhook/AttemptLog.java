@@ -32,4 +32,9 @@ final class AttemptLog {
                 .sorted(Comparator.comparingLong(Attempt::startMs).reversed())
                 .toList();
     }
+
+    synchronized void clear() {
+        successes.clear();
+        failures.clear();
+    }
 }

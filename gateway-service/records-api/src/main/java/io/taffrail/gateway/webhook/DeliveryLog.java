@@ -68,12 +68,18 @@ public final class DeliveryLog {
     private int offsets;
     private boolean isFlushDue;
     private volatile boolean isClosed;
+    private volatile @Nullable Targets targets;
     private @Nullable String lastProblem;
 
     DeliveryLog(Webhook.Id id, WebhookServices services) {
         this.id = id;
         this.logs = services.logs();
         this.clock = services.queues().clock();
+    }
+
+    /** From now on, it omits the events of deleted targets, whose keys may have been erased. */
+    void follow(Targets current) {
+        targets = current;
     }
 
     synchronized void onFinished(WebhookRecordId record, String type) {
@@ -181,6 +187,14 @@ public final class DeliveryLog {
                 finished = new LinkedHashMap<>();
                 offsets = 0;
                 isFlushDue = false;
+            }
+            if (!lines.isEmpty() && targets instanceof Targets known) {
+                known.lookup()
+                        .accept(
+                                find ->
+                                        lines.removeIf(line ->
+                                                line.key != null && find.apply(line.key).isEmpty()),
+                                _ -> {});
             }
             byKind.forEach((kind, all) -> addRanges(kind, all.build().sorted().toArray(), lines));
             String problem =

@@ -42,6 +42,9 @@ public final class Outlet {
         this.attempts = before == null ? new AttemptLog() : before.attempts;
         this.log = new DeliveryLog(webhook.id(), services);
         this.targets = webhook.hasTargets() ? new Targets(webhook, services, queue, log) : null;
+        if (targets != null) {
+            log.follow(targets);
+        }
     }
 
     public DeliveryLog log() {
@@ -118,6 +121,13 @@ public final class Outlet {
 
     public List<Attempt> attempts(String key) {
         return targetAttempts.newestFirst(Objects.requireNonNull(targets), key);
+    }
+
+    void forgetAttempts() {
+        attempts.clear();
+        if (targets != null) {
+            targetAttempts.forget(targets);
+        }
     }
 
     public void forgetAttempts(String key) {

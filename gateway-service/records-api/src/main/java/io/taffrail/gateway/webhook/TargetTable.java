@@ -52,14 +52,16 @@ final class TargetTable {
     /** What has been read from one topic. */
     private static final class Content {
         final UUID topicId;
+        final long erasure;
         final Map<String, Entry> byKey = new ConcurrentHashMap<>();
         final Map<UUID, String> keys = new HashMap<>();
         long position;
         long bytes;
         boolean hasHeader;
 
-        Content(UUID topicId) {
+        Content(UUID topicId, long erasure) {
             this.topicId = topicId;
+            this.erasure = erasure;
         }
     }
 
@@ -145,13 +147,16 @@ final class TargetTable {
         if (!(logs.metadata().image().topic(partition.topic()) instanceof TopicImage topic)) {
             return missing();
         }
+        // An erasure also removes a tombstone that this table has not read yet.
+        long erasure = logs.metadata().image().erasures().hiddenSequence(topic.id());
         Content before = current;
         Content content =
                 before != null
                                 && before.topicId.equals(topic.id())
+                                && before.erasure == erasure
                                 && clock.stopwatchMs() - readMs < READ_ANEW_AFTER_MS
                         ? before
-                        : new Content(topic.id());
+                        : new Content(topic.id(), erasure);
         CallResult<Done> result =
                 read(content).flatMap(done -> content.hasHeader ? CallResult.of(done) : missing());
         if (result instanceof CallResult.Success<Done>) {

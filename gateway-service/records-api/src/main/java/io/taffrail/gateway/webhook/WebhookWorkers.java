@@ -41,7 +41,8 @@ public final class WebhookWorkers implements AutoCloseable {
      * A change to any of these restarts the worker. The worker picks up changes to secrets and
      * settings itself.
      */
-    private record Assignment(String url, long authorizedMs, @Nullable UUID topicId) {}
+    private record Assignment(
+            String url, long authorizedMs, @Nullable UUID topicId, long erasure) {}
 
     /**
      * @param targetSet the secret that its targets are stored with, or null
@@ -102,7 +103,8 @@ public final class WebhookWorkers implements AutoCloseable {
                     new Assignment(
                             webhook.url(),
                             webhook.authorizedMs(),
-                            topic == null ? null : topic.id());
+                            topic == null ? null : topic.id(),
+                            topic == null ? 0 : image.erasures().hiddenSequence(topic.id()));
             Running known = before.get(webhook.id());
             if (known != null && known.assignment.equals(assignment)) {
                 running.put(webhook.id(), known);
@@ -154,10 +156,18 @@ public final class WebhookWorkers implements AutoCloseable {
     private void retire(Webhook.Id id, Running old) {
         boolean isOutletKept =
                 running.get(id) instanceof Running next && next != old && next.outlet == old.outlet;
+        // An endpoint's response can quote an erased record, also that of a request in flight.
+        Runnable forget =
+                running.get(id) instanceof Running next
+                                && next.assignment.erasure != old.assignment.erasure
+                        ? next.outlet::forgetAttempts
+                        : () -> {};
+        forget.run();
         stopping.put(old, id);
         var _ =
                 old.worker
                         .retire()
+                        .thenRun(forget)
                         .thenRunAsync(
                                 isOutletKept ? () -> {} : old.outlet::close,
                                 Thread::startVirtualThread)

@@ -140,21 +140,31 @@ public final class Registry implements AutoCloseable {
      * @throws RegistryException if the log has never been read
      */
     public RegistryImage current() {
-        var reached = new CompletableFuture<RegistryImage>();
-        loop.execute(() -> {
-            if (isKnown) {
-                current.whenCurrent(() -> reached.complete(log.image()));
-            }
-        });
-        RegistryImage found =
-                reached.completeOnTimeout(null, READ_WAIT_MS, TimeUnit.MILLISECONDS).join();
-        if (found != null) {
+        if (awaitCurrent() instanceof RegistryImage found) {
             return found;
         }
         if (!isRead) {
             throw notRead();
         }
         return image;
+    }
+
+    /** As {@link #current}, but it fails instead of returning an image that may be behind. */
+    RegistryImage confirmed() {
+        if (awaitCurrent() instanceof RegistryImage found) {
+            return found;
+        }
+        throw notRead();
+    }
+
+    private @Nullable RegistryImage awaitCurrent() {
+        var reached = new CompletableFuture<RegistryImage>();
+        loop.execute(() -> {
+            if (isKnown) {
+                current.whenCurrent(() -> reached.complete(log.image()));
+            }
+        });
+        return reached.completeOnTimeout(null, READ_WAIT_MS, TimeUnit.MILLISECONDS).join();
     }
 
     /** Returns the image. Blocks only until the log has been read once. */

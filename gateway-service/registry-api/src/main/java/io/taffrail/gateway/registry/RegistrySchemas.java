@@ -2,6 +2,8 @@ package io.taffrail.gateway.registry;
 
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
+import io.taffrail.gateway.schema.KnownSchemas.RelatedSchema;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.Affinity;
 import io.taffrail.schema.DataContract;
@@ -114,6 +116,16 @@ public final class RegistrySchemas implements KnownSchemas {
                     .filter(each -> !each.isDeleted())
                     .forEach(each -> versions.put(each.version(), known(image, each)));
             return versions;
+        });
+    }
+
+    @Override
+    public CallResult<Boolean> mayEncodeKeys(String topic) {
+        return toResult(() -> {
+            RegistryImage image = registry.confirmed();
+            String own = Affinity.subject(topic, true);
+            return !image.resolve(own).equals(own)
+                    || image.subjects().stream().anyMatch(name -> !name.endsWith("-value"));
         });
     }
 

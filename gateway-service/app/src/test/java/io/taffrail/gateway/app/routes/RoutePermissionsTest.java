@@ -44,6 +44,8 @@ class RoutePermissionsTest {
     /** The request bodies for routes whose body names a resource. */
     private static final Map<String, String> BODIES =
             Map.of(
+                    "/v3/clusters/{cluster}/erasures",
+                    "{\"keys\":[\"k\"],\"topic_names\":[\"hidden\"]}",
                     "/tokens",
                     "{\"topic\":\"hidden\"}",
                     "/transactions",

@@ -3,11 +3,17 @@ package io.taffrail.gateway.clusterclient.kafka;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
 import io.taffrail.gateway.clusterclient.ClusterOperations;
+import io.taffrail.gateway.clusterclient.ClusterOperations.Move;
+import io.taffrail.gateway.clusterclient.ClusterOperations.Outcome;
+import io.taffrail.gateway.clusterclient.ClusterOperations.Quorum;
+import io.taffrail.gateway.clusterclient.ClusterOperations.Voter;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ErasureRequest;
 import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.protocol.wire.ChangeApiKeyResponse;
+import io.taffrail.protocol.wire.ChangeErasuresRequest;
 import io.taffrail.protocol.wire.ChangeLossesRequest;
 import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.ArrayList;
@@ -239,5 +245,15 @@ public final class WireOperations implements ClusterOperations {
                                 response.errorCode(),
                                 response.errorMessage(),
                                 "the reports of losses"));
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Done>> startErasure(ErasureRequest request) {
+        return controller.send(
+                new ChangeErasuresRequest(List.of(request), List.of()),
+                ChangeApiKeyResponse.class,
+                response ->
+                        ControllerCalls.done(
+                                response.errorCode(), response.errorMessage(), "the erasure"));
     }
 }

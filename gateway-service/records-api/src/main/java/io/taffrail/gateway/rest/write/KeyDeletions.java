@@ -10,9 +10,12 @@ import io.taffrail.gateway.table.RecordTag;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import java.util.Base64;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The plans of the two routes that delete a key. */
 public final class KeyDeletions {
@@ -42,13 +45,23 @@ public final class KeyDeletions {
         }
         orProblem(orProblem(pipeline.form(topic)).encode(tombstone));
         return Plan.of(
-                "write_tombstone",
-                "topic_name",
-                topicName,
-                "topic_id",
-                topic.id(),
-                "key_base64",
-                Base64.getEncoder().encodeToString(key));
+                        "write_tombstone",
+                        "topic_name",
+                        topicName,
+                        "topic_id",
+                        topic.id(),
+                        "key_base64",
+                        Base64.getEncoder().encodeToString(key))
+                .withEffects(() ->
+                        Stream.ofNullable(warning(pipeline, topicName)).map(Effect::note).toList());
+    }
+
+    /** Why a tombstone removes nothing from the topic, or null. */
+    static @Nullable String warning(WritePipeline pipeline, String topic) {
+        return pipeline.topics().isCompacted(topic)
+                ? null
+                : "Topic %s is not compacted, so a tombstone removes none of the key's records. To remove them, use `taffrail erase` or POST /v3/clusters/local/erasures."
+                        .formatted(topic);
     }
 
     /**

@@ -296,7 +296,13 @@ public final class ProduceEndpoint {
                                     + "/records/"
                                     + written.offset());
         }
-        written.respond(call, topic.name(), hasOffset ? 201 : 202);
+        written.respond(
+                call,
+                topic.name(),
+                hasOffset ? 201 : 202,
+                call.method().equals("DELETE")
+                        ? KeyDeletions.warning(pipeline, topic.name())
+                        : null);
     }
 
     /** Checked during parsing, so that no part of the body is written. */

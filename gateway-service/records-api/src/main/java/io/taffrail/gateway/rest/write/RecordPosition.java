@@ -10,6 +10,7 @@ import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a record was written.
@@ -48,11 +49,19 @@ public record RecordPosition(int partition, long offset, long timestampMs) {
     }
 
     public void respond(HttpCall call, String topic, int status) throws IOException {
+        respond(call, topic, status, null);
+    }
+
+    void respond(HttpCall call, String topic, int status, @Nullable String warning)
+            throws IOException {
 
         var out = new JsonBytes(160);
         out.ascii("{\"topic\":").string(topic).raw((byte) ',');
         append(out, partition, offset, timestampMs, new IsoTime());
 
+        if (warning != null) {
+            out.ascii(",\"warning\":").string(warning);
+        }
         out.ascii("}\n");
         call.send(status, "application/json", out.array(), out.size());
     }

@@ -1,0 +1,138 @@
+package io.taffrail.gateway.erasure;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.taffrail.gateway.filter.KeyBytes;
+import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.schema.DataDecoder;
+import io.taffrail.gateway.schema.KeyVersions;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.kernel.metadata.ErasureRequest;
+import io.taffrail.kernel.metadata.KeyDigests;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.ScheduledRecord;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bytes that the keys of an erasure have in one topic. It recognizes what a read with {@code
+ * key=KEY} returns, and learns the encodings that only the log can show.
+ */
+final class KeyForms {
+    private final ErasedKeys keys;
+    private final DataDecoder decoder;
+    private final KeyVersions versions;
+
+    /** The values are positions in the request, which can name a key twice. */
+    private final Map<ByteBuffer, List<Integer>> stored = new HashMap<>();
+
+    private final Map<ByteBuffer, List<Integer>> identities = new HashMap<>();
+    private final Set<ByteBuffer> learned = new HashSet<>();
+    private final BitSet ambiguous = new BitSet();
+
+    KeyForms(ErasedKeys keys, KnownSchemas schemas, String topic) {
+        this.keys = keys;
+        this.decoder = DataDecoder.ofKeys(schemas, topic);
+        this.versions =
+                keys.isText() ? orProblem(KeyVersions.of(schemas, topic)) : KeyVersions.NONE;
+        for (int i = 0; i < keys.count(); i++) {
+            String text = keys.texts.get(i);
+            for (byte[] form : keys.plainForms(i)) {
+                add(stored, ByteBuffer.wrap(form), i);
+            }
+            for (byte[] form : versions.forms(text.getBytes(UTF_8))) {
+                add(stored, ByteBuffer.wrap(form), i);
+                add(identities, versions.identity(ByteBuffer.wrap(form), null), i);
+            }
+            if (keys.format == DataFormat.AUTO) {
+                addNumbers(text, i);
+            }
+        }
+    }
+
+    /** The int 825373492 has the bytes of the text 1234, which is someone else's key. */
+    private void addNumbers(String text, int position) {
+        for (byte[] number : KeyBytes.numbers(text)) {
+            ByteBuffer form = ByteBuffer.wrap(number);
+            if (KeyBytes.isText(number) || decoder.json(form, null) != form) {
+                ambiguous.set(position);
+            } else {
+                add(stored, form, position);
+            }
+        }
+    }
+
+    private static void add(Map<ByteBuffer, List<Integer>> forms, ByteBuffer form, int position) {
+        forms.computeIfAbsent(form, _ -> new ArrayList<>(1)).add(position);
+    }
+
+    /**
+     * The positions of the keys that these bytes stand for; empty for any other key.
+     *
+     * @param record the record, whose headers may name the key's schema
+     */
+    List<Integer> match(@Nullable ByteBuffer key, @Nullable BatchReader record) {
+        if (key == null) {
+            return List.of();
+        }
+        List<Integer> found = stored.get(key);
+        if (found != null || !keys.isText()) {
+            return Objects.requireNonNullElse(found, List.of());
+        }
+        if (decoder.text(key, record) instanceof ByteBuffer text && text != key) {
+            found = stored.get(text);
+        }
+        if (found == null && !identities.isEmpty()) {
+            found = identities.get(versions.identity(key, record));
+        }
+        if (found == null) {
+            return List.of();
+        }
+        if (stored.size() <= ErasureRequest.ENTRIES_MAX) {
+            ByteBuffer copy = ByteBuffer.allocate(key.remaining()).put(key.duplicate()).flip();
+            stored.put(copy, found);
+            learned.add(copy);
+        }
+        return found;
+    }
+
+    /** The same for a record of a schedule, by the key that it would be delivered with. */
+    List<Integer> matchScheduled(BatchReader record) {
+        return match(ScheduledRecord.deliveredKey(record), record);
+    }
+
+    /** The positions of the integers that are omitted in a form which is also another key. */
+    BitSet ambiguous() {
+        return ambiguous;
+    }
+
+    /** It exceeds the limit of an erasure if some were not kept. */
+    KeyDigests all() {
+        return digests(stored.keySet());
+    }
+
+    /** Those that {@link #match} has added. */
+    KeyDigests learned() {
+        return digests(learned);
+    }
+
+    private static KeyDigests digests(Set<ByteBuffer> forms) {
+        return KeyDigests.of(
+                forms.stream()
+                        .map(form -> {
+                            byte[] bytes = new byte[form.remaining()];
+                            form.get(form.position(), bytes);
+                            return bytes;
+                        })
+                        .toList());
+    }
+}
