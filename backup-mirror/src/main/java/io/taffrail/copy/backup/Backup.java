@@ -13,6 +13,7 @@ import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.ErasuresImage;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -125,6 +126,16 @@ public final class Backup {
      */
     public Deletion.Result expire() {
         return isListing ? deleteExpired() : Deletion.Result.NONE;
+    }
+
+    /** After {@link #expire}, the backups that can still have erased records, if it has looked. */
+    public List<String> outdated(Manifest created) {
+        return isListing && created.topics().stream().anyMatch(each -> each.erasedSequence() > 0)
+                ? KnownErasures.list(repository)
+                        .filter(each -> !each.erasedTopics().isEmpty())
+                        .map(each -> each.entry().id())
+                        .toList()
+                : List.of();
     }
 
     private Deletion.Result deleteExpired() {
@@ -257,7 +268,7 @@ public final class Backup {
         if (earlier != null
                 && !kindsOf(earlier.id())
                         .contains(earlier.isComplete() ? Kind.COMPLETE : Kind.STARTED)) {
-            copies.startFrom(List.of());
+            copies.startFrom(List.of(), router.image().erasures());
         }
         isStarted = true;
     }
@@ -273,8 +284,9 @@ public final class Backup {
                         .topicsOf(router.image())
                         .map(TopicImage::id)
                         .collect(Collectors.toSet());
-        Inheritance inherited = found.ofTopics(selected);
-        copies.startFrom(inherited.topics());
+        ErasuresImage erasures = router.image().erasures();
+        Inheritance inherited = found.ofTopics(selected, erasures);
+        copies.startFrom(inherited.topics(), erasures);
         isListing = inherited.isListing();
         return inherited;
     }

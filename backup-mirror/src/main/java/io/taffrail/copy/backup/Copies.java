@@ -5,6 +5,8 @@ import io.taffrail.copy.backup.Manifest.Topic;
 import io.taffrail.copy.kafka.Logs;
 import io.taffrail.copy.kafka.PartitionRef;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.metadata.ErasuresImage;
+import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +27,7 @@ final class Copies {
     private final Consumer<List<Topic>> save;
     private final Map<UUID, Topic> topics = new LinkedHashMap<>();
     private final Map<PartitionRef, Scan> scans = new ConcurrentHashMap<>();
+    private ErasuresImage erasures = MetadataImage.EMPTY.erasures();
     private long savedMs;
 
     private record Scan(LogScan log, RangeWriter writer) {}
@@ -40,7 +43,11 @@ final class Copies {
         this.save = save;
     }
 
-    synchronized void startFrom(List<Topic> inherited) {
+    /**
+     * @param known the erasures before the first fetch
+     */
+    synchronized void startFrom(List<Topic> inherited, ErasuresImage known) {
+        erasures = known;
         topics.clear();
         inherited.forEach(topic -> topics.put(topic.id(), topic));
         savedMs = run.stopwatchMs();
@@ -113,6 +120,11 @@ final class Copies {
                 .sum();
     }
 
+    /** See {@link Topic#erasedSequence}. */
+    synchronized long erasedSequence(UUID topicId) {
+        return erasures.hiddenSequence(topicId);
+    }
+
     synchronized Partition copyOf(PartitionRef partition) {
         Topic topic = topics.get(partition.topicId());
         return topic == null || partition.number() >= topic.partitions().size()
@@ -130,6 +142,7 @@ final class Copies {
                                                 partition.topic(),
                                                 0,
                                                 Map.of(),
+                                                erasedSequence(topicId),
                                                 new ArrayList<>()))
                         .partitions();
         while (partitions.size() <= partition.number()) {

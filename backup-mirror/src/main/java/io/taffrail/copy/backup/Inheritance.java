@@ -8,6 +8,7 @@ import io.taffrail.copy.backup.Repository.Entry;
 import io.taffrail.copy.backup.Repository.Kind;
 import io.taffrail.copy.run.Limits;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.metadata.ErasuresImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * What a backup takes over from an earlier one.
  *
  * @param from null if it starts from nothing
- * @param topics only their ids, names and partitions are set
+ * @param topics only their ids, names, erasures and partitions are set
  * @param isListing whether this backup lists the target, which a large one does once a day
  */
 record Inheritance(@Nullable Earlier from, List<Topic> topics, boolean isListing) {
@@ -62,11 +63,18 @@ record Inheritance(@Nullable Earlier from, List<Topic> topics, boolean isListing
         return NONE;
     }
 
-    Inheritance ofTopics(Set<UUID> ids) {
+    /** Leaves out the other topics, and those whose objects can have erased records. */
+    Inheritance ofTopics(Set<UUID> ids, ErasuresImage erasures) {
         return new Inheritance(
                 from,
-                topics.stream().filter(topic -> ids.contains(topic.id())).toList(),
+                topics.stream()
+                        .filter(topic -> ids.contains(topic.id()) && !isErased(topic, erasures))
+                        .toList(),
                 isListing);
+    }
+
+    private static boolean isErased(Topic earlier, ErasuresImage erasures) {
+        return earlier.erasedSequence() != erasures.hiddenSequence(earlier.id());
     }
 
     private static boolean isListingDue(Manifest earlier, Manifest running, Limits limits) {
@@ -106,7 +114,14 @@ record Inheritance(@Nullable Earlier from, List<Topic> topics, boolean isListing
                     each.indexes().stream().anyMatch(damaged::contains)
                             ? Partition.EMPTY
                             : reusable(each, exists, run.limits()));
-            topics.add(new Topic(topic.id(), topic.name(), 0, Map.of(), partitions));
+            topics.add(
+                    new Topic(
+                            topic.id(),
+                            topic.name(),
+                            0,
+                            Map.of(),
+                            topic.erasedSequence(),
+                            partitions));
         }
         return topics;
     }

@@ -178,9 +178,19 @@ final class LogScan {
         sourceEpoch = last.leaderEpoch();
         hasOtherSource = true;
         // After a return to a copy of the data, deleted records can be back.
-        if (last.startOffset() < startOffset || !checked.equals(checkpointOf(last))) {
+        if (last.startOffset() < startOffset || !hasCheckpoint(last, offset)) {
             restart(last);
         }
+    }
+
+    /** A fetch skips an erased batch as soon as records follow it. */
+    private boolean hasCheckpoint(Logs.Fetched last, long offset) {
+        Checkpoint found = checkpointOf(last);
+        return checked.equals(found)
+                || (found != null
+                        && checked.offset() == offset
+                        && header.baseOffset() >= offset
+                        && !log.mayHaveBeenCompacted(partition));
     }
 
     /** Returns false if the batches cannot be combined with those in the sink. */
@@ -188,7 +198,7 @@ final class LogScan {
         if (FetchedBatches.checkAndFindCompaction(
                 partition, fetched.batches(), position, endOffset)) {
             // Another copy of the log may have a value whose tombstone this one has removed.
-            if (hasOtherSource) {
+            if (hasOtherSource && log.mayHaveBeenCompacted(partition)) {
                 return false;
             }
             // The record that replaced a removed one can lie beyond the end offset.

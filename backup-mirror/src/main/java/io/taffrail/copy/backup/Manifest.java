@@ -54,12 +54,14 @@ public record Manifest(
 
     /**
      * @param settings its overrides
+     * @param erasedSequence the copy lacks the records of the topic's erasures up to this one
      */
     public record Topic(
             UUID id,
             String name,
             int replicas,
             Map<String, String> settings,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) long erasedSequence,
             List<Partition> partitions) {
 
         public long sizeBytes() {

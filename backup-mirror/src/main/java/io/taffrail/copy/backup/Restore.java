@@ -91,6 +91,7 @@ public final class Restore {
                             + backup.id()
                             + ", with its options.");
         }
+        noteErasures(plan, target.image());
         Inspection.Problems damaged =
                 new Inspection(repository, run)
                         .missingObjects(
@@ -107,6 +108,22 @@ public final class Restore {
 
         run.forEach(plan.unfinished(), topic -> create(topic, true));
         return plan;
+    }
+
+    private void noteErasures(RestorePlan plan, MetadataImage target) {
+        var known = KnownErasures.of(target);
+        repository
+                .entries(repository.index().tailMap(plan.backup().id(), false))
+                .forEach(known::add);
+        List<String> erased =
+                known.erasedSince(
+                        plan.backup().startedMs(),
+                        plan.unfinished().stream().map(RestoredTopic::source).toList());
+        if (!erased.isEmpty()) {
+            plan.note(
+                    "Keys were erased from these topics after backup %s: %s. Their records return, so repeat `taffrail erase` after the restore, or restore a later backup."
+                            .formatted(plan.backup().id(), Names.listed(erased)));
+        }
     }
 
     private Manifest backupOf(InterruptedRestore interrupted) {

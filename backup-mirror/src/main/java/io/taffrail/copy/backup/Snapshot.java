@@ -245,6 +245,12 @@ final class Snapshot {
                     "The compacted topics %s were being written while their ends were read. If one of them stores positions in another, its application can skip records after a restore. Name the topics that store positions with --position-topics; see docs/reference/backups.md#positions."
                             .formatted(Names.listed(cut.busy())));
         }
+        List<String> erased = KnownErasures.of(router.image()).erasedSince(Long.MAX_VALUE, topics);
+        if (!erased.isEmpty()) {
+            warnings.add(
+                    "The backup can have erased records of these topics, because their erasure had not finished when it began: %s."
+                            .formatted(Names.listed(erased)));
+        }
         return new Result(
                 cut.last(),
                 topics,
@@ -263,6 +269,7 @@ final class Snapshot {
                 topic.name(),
                 topic.partitions().getFirst().targetReplicas().size(),
                 image.configs(ConfigResource.topic(topic.name())),
+                copies.erasedSequence(topic.id()),
                 PartitionRef.allOf(topic).stream().map(copies::copyOf).toList());
     }
 }

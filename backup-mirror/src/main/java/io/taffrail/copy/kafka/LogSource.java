@@ -16,6 +16,12 @@ public interface LogSource {
     /** The batch with the record before that offset, even if its transaction is open. */
     Fetched batchBefore(PartitionRef partition, long offset);
 
+    /**
+     * Whether compaction can have removed records that a fetch before this call lacked. Otherwise,
+     * they were erased or never copied to this cluster, and no tombstone is missing.
+     */
+    boolean mayHaveBeenCompacted(PartitionRef partition);
+
     /** Waits until the leader knows it. */
     long highWatermark(PartitionRef partition);
 }

@@ -1,8 +1,12 @@
 package io.taffrail.copy.kafka;
 
 import io.taffrail.copy.run.CopyException;
+import io.taffrail.kernel.config.ClusterSettings;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
 import io.taffrail.protocol.wire.BrokerCompactionRequest;
 import io.taffrail.protocol.wire.BrokerCompactionResponse;
@@ -152,6 +156,22 @@ public final class Logs implements LogSource {
                                         log.compactedMs() > 0 ? log.compactedMs() : -1L - epoch)
                                 .findFirst()
                                 .orElse(0));
+    }
+
+    @Override
+    public boolean mayHaveBeenCompacted(PartitionRef partition) {
+        return mayHaveBeenCompacted(router.image(), partition)
+                || mayHaveBeenCompacted(router.metadata().image(), partition);
+    }
+
+    private static boolean mayHaveBeenCompacted(MetadataImage image, PartitionRef partition) {
+        return StateTopics.contains(partition.topic())
+                || image.topic(partition.topicId()) == null
+                || image.configs(ClusterSettings.ofTopic(partition.topicId()))
+                        .containsKey(ClusterSettings.COMPACTED)
+                || EffectiveConfigs.ofCluster(image)
+                        .topicList(partition.topic(), TopicConfigs.CLEANUP_POLICY)
+                        .contains("compact");
     }
 
     @Override

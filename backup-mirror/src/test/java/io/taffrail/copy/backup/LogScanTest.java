@@ -10,6 +10,7 @@ import io.taffrail.copy.run.Limits;
 import io.taffrail.copy.run.Run;
 import io.taffrail.objectstore.DirectoryStore;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
+import io.taffrail.protocol.records.GapBatch;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -100,6 +101,21 @@ class LogScanTest {
         assertThat(progress).extracting(Partition::endOffset).containsExactly(1L, 2L, 3L, 4L);
     }
 
+    @ParameterizedTest
+    @CsvSource({"ab., ab.de", "ab, ab..e", "a.c, a.c.e"})
+    void erasedBatchesDoNotRestartTheCopyOfATopicThatWasNeverCompacted(
+            String before, String after) {
+        Partition earlier = copy(Partition.EMPTY, before.length(), new Log(before));
+        progress.clear();
+        var log = new Log(after);
+        log.isCompacted = false;
+
+        Partition copy = copy(earlier, after.length(), log);
+
+        assertThat(keys(copy)).isEqualTo(visible(after));
+        assertThat(progress).allMatch(each -> each.endOffset() > earlier.endOffset());
+    }
+
     private Partition copy(Partition earlier, long endOffset, Log log) {
         var writer =
                 new RangeWriter(repository(), "id", PARTITION, tinyObjects, earlier, progress::add);
@@ -136,6 +152,7 @@ class LogScanTest {
         private final int changedEpoch;
         private String text;
         private int requests;
+        private boolean isCompacted = true;
 
         Log(String text) {
             this(text, Integer.MAX_VALUE, text, 0);
@@ -175,7 +192,7 @@ class LogScanTest {
                     new EndTransactionMarker(
                             key == '+' ? ControlRecordType.COMMIT : ControlRecordType.ABORT, 0);
             return switch (key) {
-                case '.' -> batch(at + 1);
+                case '.' -> at + 1 < text.length() ? batch(at + 1) : GapBatch.of(at, at, 0, 0);
                 case 'T' ->
                         MemoryRecords.withTransactionalRecords(
                                         at, Compression.NONE, PRODUCER, (short) 0, 0, 0, record)
@@ -191,6 +208,11 @@ class LogScanTest {
         @Override
         public Logs.Fetched batchBefore(PartitionRef partition, long offset) {
             return fetch(partition, offset - 1, -1, 1);
+        }
+
+        @Override
+        public boolean mayHaveBeenCompacted(PartitionRef partition) {
+            return isCompacted;
         }
 
         @Override

@@ -118,7 +118,7 @@ class ManyObjectsTest {
                 "",
                 startedMs,
                 startedMs,
-                List.of(new Topic(new UUID(0, 1), "orders", 1, Map.of(), partitions)));
+                List.of(new Topic(new UUID(0, 1), "orders", 1, Map.of(), 0, partitions)));
     }
 
     private void measure() {

@@ -65,6 +65,7 @@ class RepositoryTest {
                         "orders",
                         1,
                         Map.of(),
+                        0,
                         List.of(Manifest.Partition.endingWith(0, 0, indexes, List.of(ranges))));
         var manifest =
                 new Manifest(

@@ -3,8 +3,10 @@ package io.taffrail.cli.backup;
 import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Units;
+import io.taffrail.copy.Names;
 import io.taffrail.copy.backup.Deletion;
 import io.taffrail.copy.backup.Inspection;
+import io.taffrail.copy.backup.KnownErasures;
 import io.taffrail.copy.backup.Manifest;
 import io.taffrail.copy.backup.Repository;
 import io.taffrail.copy.backup.Repository.Entry;
@@ -91,7 +93,10 @@ public final class BackupCommand {
         public Integer call() {
             try (ObjectStore store = options.open(target)) {
                 output.list(
-                        new Repository(store, newRun()).list().map(ListBackups::row).toList(),
+                        KnownErasures.list(new Repository(store, newRun()))
+                                .map(ListBackups::row)
+                                .toList()
+                                .reversed(),
                         row -> row,
                         List.of(
                                 column("ID", "id", String::valueOf),
@@ -106,7 +111,8 @@ public final class BackupCommand {
                                 column(
                                         "SELECTION",
                                         "selection",
-                                        text -> text.equals("") ? "all" : text.toString())));
+                                        text -> text.equals("") ? "all" : text.toString()),
+                                column("ERASED SINCE", "erased_topics", ListBackups::names)));
             }
             return 0;
         }
@@ -117,7 +123,13 @@ public final class BackupCommand {
                     header, row -> Optional.ofNullable(row.get(field)).map(text).orElse("-"));
         }
 
-        private static Map<String, @Nullable Object> row(Entry entry) {
+        private static String names(Object topics) {
+            List<String> names = ((List<?>) topics).stream().map(String::valueOf).toList();
+            return names.isEmpty() ? "-" : Names.listed(names);
+        }
+
+        private static Map<String, @Nullable Object> row(KnownErasures.Listed listed) {
+            Entry entry = listed.entry();
             Manifest manifest = entry.manifest();
             if (manifest == null) {
                 TextFile.warn(entry.problem());
@@ -128,6 +140,7 @@ public final class BackupCommand {
             row.put(
                     "state",
                     manifest == null ? "corrupt" : entry.isComplete() ? "complete" : "incomplete");
+            row.put("erased_topics", manifest == null ? null : listed.erasedTopics());
             return row;
         }
     }

@@ -4,6 +4,7 @@ import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.command.Units;
+import io.taffrail.copy.Names;
 import io.taffrail.copy.backup.Backup;
 import io.taffrail.copy.backup.BackupOptions;
 import io.taffrail.copy.backup.Deletion;
@@ -167,13 +168,19 @@ final class BackupCreateCommand implements Callable<Integer> {
                                     Effect.count(created.topics().size(), "topic"),
                                     Units.size(created.sizeBytes()),
                                     Units.size(created.uploadedBytes())));
-            return expire(backup, run);
+            return expire(backup, created, run);
         }
     }
 
-    private static int expire(Backup backup, Run run) {
+    private static int expire(Backup backup, Manifest created, Run run) {
         try {
             report(ProgressLine.during(run, backup::expire));
+            List<String> outdated = backup.outdated(created);
+            if (!outdated.isEmpty()) {
+                TextFile.warn(
+                        "These backups can have records that were erased later, until --keep or `taffrail backup delete` removes them: %s."
+                                .formatted(Names.listed(outdated)));
+            }
             return 0;
         } catch (CopyException e) {
             System.err.println(

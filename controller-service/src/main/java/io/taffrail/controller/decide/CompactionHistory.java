@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompactionHistory {
 
-    private static final String KEY = "compacted";
+    private static final String KEY = ClusterSettings.COMPACTED;
     private static final String BEFORE = "before";
 
     /** The topic existed while nothing was recorded. */

@@ -85,6 +85,9 @@ public final class ClusterSettings {
         return resource("inherited/" + brokerId);
     }
 
+    /** A key of {@link #ofTopic}: the topic is no longer compacted, but may have been. */
+    public static final String COMPACTED = "compacted";
+
     /** Holds what the controller remembers about a topic. */
     public static ConfigResource ofTopic(UUID topicId) {
         return resource("topic/" + topicId);

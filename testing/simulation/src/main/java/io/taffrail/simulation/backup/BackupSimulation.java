@@ -49,9 +49,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Two operators back up a cluster to a faulty store and delete backups, while the cluster has
- * faults, compacts, applies retention and has its topics recreated. Their commands crash at any
- * step. No complete backup ever lacks an object, and each restores into a cluster of another size,
- * where no source or consumer skips a record.
+ * faults, compacts, erases keys, applies retention and has its topics recreated. Their commands
+ * crash at any step. No complete backup ever lacks an object, and each restores into a cluster of
+ * another size, where no source or consumer skips a record.
  */
 public final class BackupSimulation {
 
@@ -70,6 +70,8 @@ public final class BackupSimulation {
 
     /** Whether each command crashes one step later than the one before, instead of at random. */
     private final boolean isSweep;
+
+    private final boolean erases;
 
     private int crashes;
     private int completed;
@@ -96,6 +98,7 @@ public final class BackupSimulation {
         random = new Random(seed);
         objectBytes = 200 + random.nextInt(3_000);
         isSweep = seed % 4 == 3;
+        erases = seed % 3 == 1;
     }
 
     public Tally run() {
@@ -126,6 +129,9 @@ public final class BackupSimulation {
         site.repeat(200, new Clients(site, ledger, random)::process);
         if (random.nextInt(3) == 0) {
             site.repeat(12_000, operator::recreateTopic);
+        }
+        if (erases) {
+            site.repeat(3_000, new Clients(site, ledger, random)::erase);
         }
         for (int i = 0; i < 2; i++) {
             site.repeat(
@@ -235,7 +241,19 @@ public final class BackupSimulation {
         points.put(manifest.id(), new Point(manifest, beganNs, startOffsets));
         completed++;
         checkObjects();
+        manifest.topics().forEach(topic -> checkErased(before, topic));
         deletedObjects += backup.expire().objects();
+    }
+
+    private void checkErased(MetadataImage before, Manifest.Topic topic) {
+        for (int i = 0; i < topic.partitions().size(); i++) {
+            var partition = new PartitionRef(topic.id(), topic.name(), i);
+            for (String object : namedBy(topic.partitions().get(i))) {
+                if (!object.endsWith(".json.gz") && objects.get(object) instanceof byte[] batches) {
+                    ledger.checkErased(before, partition, object, batches);
+                }
+            }
+        }
     }
 
     /** The highest among the replicas. It is unknown while one is down. */
@@ -290,18 +308,22 @@ public final class BackupSimulation {
         }
     }
 
-    /** Reads the indexes by their documented format. */
     private List<String> namedBy(Manifest backup) {
+        return backup.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .flatMap(partition -> namedBy(partition).stream())
+                .toList();
+    }
+
+    /** Reads the indexes by their documented format. */
+    private List<String> namedBy(Manifest.Partition partition) {
         List<String> named = new ArrayList<>();
-        for (Manifest.Partition partition :
-                backup.topics().stream().flatMap(topic -> topic.partitions().stream()).toList()) {
-            partition.ranges().forEach(range -> named.add(range.object()));
-            for (Manifest.Index index : partition.indexes()) {
-                named.add(index.object());
-                for (JsonNode range : rangesOf(objects.get(index.object()))) {
-                    if (range.get("end_offset").asLong() > partition.startOffset()) {
-                        named.add(range.get("object").asString());
-                    }
+        partition.ranges().forEach(range -> named.add(range.object()));
+        for (Manifest.Index index : partition.indexes()) {
+            named.add(index.object());
+            for (JsonNode range : rangesOf(objects.get(index.object()))) {
+                if (range.get("end_offset").asLong() > partition.startOffset()) {
+                    named.add(range.get("object").asString());
                 }
             }
         }

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -125,6 +126,22 @@ public final class Clients {
             site.sleeper.sleep(100);
         }
         createTopic(name);
+    }
+
+    public void erase() {
+        attempt(() -> {
+            if (router.metadata().image().topic(random.nextBoolean() ? EVENTS : TABLE)
+                    instanceof TopicImage topic) {
+                var erasure =
+                        KeyErasure.of(
+                                router,
+                                topic,
+                                "key-" + random.nextInt(KEYS),
+                                new UUID(0, random.nextLong()));
+                ledger.onErasing(erasure);
+                erasure.start(router);
+            }
+        });
     }
 
     private interface Step {

@@ -2,13 +2,17 @@ package io.taffrail.simulation.backup;
 
 import io.taffrail.copy.backup.Manifest;
 import io.taffrail.copy.kafka.PartitionRef;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.Violation;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** What the clients of the original cluster have written, and which of it a backup must have. */
 public final class Ledger {
@@ -18,6 +22,7 @@ public final class Ledger {
 
     private final Map<Integer, Write> writes = new LinkedHashMap<>();
     private final List<Position> positions = new ArrayList<>();
+    private final List<KeyErasure> erasures = new ArrayList<>();
 
     /** One record, which is sent once. A header has its number. */
     static final class Write {
@@ -97,6 +102,30 @@ public final class Ledger {
         positions.add(new Position(mark, partition, offset, acknowledgedNs));
     }
 
+    /** Call it before the request is sent. */
+    void onErasing(KeyErasure erasure) {
+        erasures.add(erasure);
+    }
+
+    private boolean mayBeErased(Write write) {
+        return erasures.stream()
+                .anyMatch(each -> each.covers(write.partition, write.key, write.offset));
+    }
+
+    /** Checks an object of a backup that began with that metadata. */
+    void checkErased(MetadataImage before, PartitionRef partition, String object, byte[] batches) {
+        for (var record : MemoryRecords.readableRecords(ByteBuffer.wrap(batches)).records()) {
+            String key = StandardCharsets.UTF_8.decode(record.key()).toString();
+            if (erasures.stream()
+                    .anyMatch(each ->
+                            each.covers(partition, key, record.offset())
+                                    && each.isHidden(before))) {
+                throw new Violation(
+                        "a later backup has the erased offset %d in %s", record.offset(), object);
+            }
+        }
+    }
+
     /** The partition to which the record with that number was sent. */
     public PartitionRef partitionOf(int number) {
         return Objects.requireNonNull(writes.get(number)).partition;
@@ -127,7 +156,8 @@ public final class Ledger {
                         .filter(each ->
                                 each.partition.equals(partition)
                                         && each.acknowledgedNs < point.beganNs()
-                                        && each.offset >= keptFrom)
+                                        && each.offset >= keptFrom
+                                        && !mayBeErased(each))
                         .toList();
         for (Write write : due) {
             if (isCompacted) {
@@ -221,7 +251,9 @@ public final class Ledger {
                         "backup %s has a position after %s, which it lacks",
                         point.manifest().id(), write);
             }
-            if (restored != null && write.partition.topic().equals(Clients.TABLE)) {
+            if (restored != null
+                    && write.partition.topic().equals(Clients.TABLE)
+                    && !mayBeErased(write)) {
                 checkKey(point, write, restored);
             }
         }

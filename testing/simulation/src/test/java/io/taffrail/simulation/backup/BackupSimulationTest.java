@@ -45,6 +45,7 @@ class BackupSimulationTest {
         "compaction goes unnoticed, copy.FetchedBatches, checkAndFindCompaction, NOTHING",
         "the last request of a restore is not sent, copy.backup.PartitionRestore, flush, NOTHING",
         "deleted records return, copy.kafka.Logs, deleteBefore, NOTHING",
+        "erased records are inherited, copy.backup.Inheritance, isErased, NOTHING",
     })
     @Tag("swarm")
     @Tag("planted-bugs")
