@@ -87,6 +87,11 @@ record Chunk(List<Batch> batches, long endOffset, boolean isCompacted, int sizeB
         return null;
     }
 
+    /** Whether a record that it lacks at that offset can have been removed. */
+    boolean isRewrittenAt(long offset) {
+        return isCompacted && !(containing(offset) instanceof Batch batch && batch.crc() != 0);
+    }
+
     /** Continues the log with the part of this chunk that it lacks. */
     void addTo(RestoredBatches log) {
         for (Batch batch : batches) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares all records that a partition has in both clusters. Each cluster compacts by itself, so
  * in a compacted partition, one may lack a record as long as its key ends up with the same value.
+ * In any partition, one may be ahead of the other with an erasure.
  */
 final class Comparison {
 
@@ -19,6 +20,7 @@ final class Comparison {
     private final Supplier<LogReader> sources;
     private final Supplier<LogReader> targets;
     private final boolean isCompacted;
+    private final ErasedRecords erased;
 
     /** By the hash of its key, a value that one log lacks, and that nothing has replaced yet. */
     private final Map<Long, Single> open = new HashMap<>();
@@ -39,6 +41,7 @@ final class Comparison {
         this.sources = () -> new LogReader(clusters.source(), source, isCompacted, clusters.run());
         this.targets = () -> new LogReader(clusters.target(), target, isCompacted, clusters.run());
         this.isCompacted = isCompacted;
+        this.erased = new ErasedRecords(clusters, source, target);
     }
 
     Result compare() {
@@ -77,9 +80,23 @@ final class Comparison {
             }
             long to = Math.min(endOffset, Math.min(original.endOffset(), copy.endOffset()));
             long differing =
-                    RecordCursor.compare(original, copy, offset, to, this::onEqual, this::onSingle);
+                    RecordCursor.compare(
+                            original,
+                            copy,
+                            offset,
+                            to,
+                            this::onEqual,
+                            (record, isInSource) ->
+                                    onSingle(record, isInSource)
+                                            || erased.explains(
+                                                    record,
+                                                    isInSource,
+                                                    isInSource ? copy : original));
             if (differing >= 0) {
-                return "The records differ at offset %d.".formatted(differing);
+                return original.isRewrittenAt(differing) && !copy.isRewrittenAt(differing)
+                        ? "The target still has the record at offset %d, which the source has removed."
+                                .formatted(differing)
+                        : "The records differ at offset %d.".formatted(differing);
             }
             offset = to;
         }
@@ -146,7 +163,9 @@ final class Comparison {
             try (var record =
                     new RecordCursor(value.isInSource() ? original : copy, offset, offset + 1)) {
                 if (record.offset() == offset
-                        && offset >= Math.max(source.startOffset(), target.startOffset())) {
+                        && offset >= Math.max(source.startOffset(), target.startOffset())
+                        && !erased.explains(
+                                record, value.isInSource(), value.isInSource() ? copy : original)) {
                     return value.isInSource()
                             ? "The target lacks the record at offset %d.".formatted(offset)
                             : "The target still has the record at offset %d, whose key the source has deleted. Compaction removed the tombstone before it was copied."

@@ -2,6 +2,7 @@ package io.taffrail.copy.mirror;
 
 import io.taffrail.copy.kafka.PublicCluster.Layout;
 import io.taffrail.copy.kafka.Router;
+import io.taffrail.copy.kafka.TopicChanges.NewTopic;
 import io.taffrail.copy.run.Run;
 import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorStatus;
@@ -164,6 +165,8 @@ final class Copier implements AutoCloseable {
             metadata = clusters.router().refresh();
             boolean updatesSettings = run.stopwatchMs() >= settingsDueMs;
             plan = topicCopy.compare(clusters.source().refresh(), metadata, updatesSettings);
+            new ErasureCopy(clusters, isSelected, statusLog)
+                    .beforeCreating(plan.created.stream().map(NewTopic::name).toList());
             if (topicCopy.apply(plan)) {
                 metadata = clusters.router().refresh();
             }
@@ -216,7 +219,9 @@ final class Copier implements AutoCloseable {
                             as.startedMs(),
                             as.source(),
                             List.copyOf(statuses.keySet()),
-                            statuses.isEmpty() ? parts.withoutTopics() : parts.parts()));
+                            statuses.isEmpty()
+                                    ? parts.withoutTopics()
+                                    : parts.parts(clusters.router().image().rulesLevel())));
         }
         statusLog.write(statuses);
         copies.onReported(statuses);

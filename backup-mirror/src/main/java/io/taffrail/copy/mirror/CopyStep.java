@@ -445,7 +445,8 @@ final class CopyStep {
         }
     }
 
-    private static boolean differs(Item item, Chunk original, Chunk copy, long endOffset) {
+    private boolean differs(Item item, Chunk original, Chunk copy, long endOffset) {
+        var erased = new ErasedRecords(clusters, item.route.source(), item.target);
         return item.position.contradicts(original, item.isCompacted)
                 || RecordCursor.compare(
                                 original,
@@ -453,8 +454,15 @@ final class CopyStep {
                                 item.fetchOffset,
                                 endOffset,
                                 _ -> {},
-                                (_, isInSource) ->
-                                        item.isCompacted && (isInSource || original.isCompacted()))
+                                (record, isInSource) ->
+                                        (item.isCompacted && (isInSource || original.isCompacted()))
+                                                || erased.explains(
+                                                        record,
+                                                        isInSource,
+                                                        isInSource ? copy : original)
+                                                || (!isInSource
+                                                        && erased.mayBeErasedInSource(
+                                                                record.offset(), original)))
                         >= 0;
     }
 

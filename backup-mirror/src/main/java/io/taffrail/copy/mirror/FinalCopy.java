@@ -156,7 +156,34 @@ final class FinalCopy implements AutoCloseable {
                         () -> new InboundCopy(clusters, options, log).copy(false)));
         var keys = new KeyCopy(clusters, log);
         problems.addAll(clusters.source().retry("copy the idempotency keys", () -> copyKeys(keys)));
+        problems.addAll(copyErasures());
         return Obstacle.of(Obstacle.Kind.INCOMPLETE, problems);
+    }
+
+    /** Clients must not find records in the target that the source no longer returns. */
+    private List<String> copyErasures() {
+        var erasures = new ErasureCopy(clusters, topics::contains, copier.statusLog());
+        long untilMs = run.stopwatchMs() + run.limits().timeoutMs();
+        while (true) {
+            Round round =
+                    clusters.source()
+                            .retry("copy the erasures", () -> erasures.copy(false).orThrow());
+            List<String> problems = new ArrayList<>(round.problems());
+            if (round.copiedUpToMs() == MirrorStatus.UNKNOWN) {
+                problems.add("An erasure of the source waits for records that are not copied yet.");
+            }
+            clusters.router()
+                    .retry("read the erasures", erasures::unhidden)
+                    .forEach(topic ->
+                            problems.add(
+                                    "The target is still erasing keys from topic %s. Retry when it has finished."
+                                            .formatted(topic)));
+            if (problems.equals(round.problems()) || run.stopwatchMs() >= untilMs) {
+                return problems;
+            }
+            tasks.pause(PartitionCopies.POLL_MS);
+            Run.throwIfCancelled();
+        }
     }
 
     private List<String> copyGroups(PositionCopy positions, PositionCopy.Snapshot source)

@@ -135,7 +135,12 @@ public final class Mirror {
                 new Copier(clusters, target, options::copies, this::staysDeleted, workers, tasks)) {
             List<Kind> kinds =
                     new ArrayList<>(
-                            List.of(Kind.RECORDS, Kind.GROUPS, Kind.QUEUES, Kind.IDEMPOTENCY_KEYS));
+                            List.of(
+                                    Kind.RECORDS,
+                                    Kind.GROUPS,
+                                    Kind.QUEUES,
+                                    Kind.IDEMPOTENCY_KEYS,
+                                    Kind.ERASURES));
             if (options.withAcls()) {
                 kinds.add(Kind.ACCESS);
             }
@@ -161,6 +166,8 @@ public final class Mirror {
                     });
             var keys = new KeyCopy(clusters, copier.statusLog());
             repeat(copier, Kind.IDEMPOTENCY_KEYS, QUEUES_MS, () -> copyKeys(keys, copier));
+            var erasures = new ErasureCopy(clusters, options::copies, copier.statusLog());
+            repeat(copier, Kind.ERASURES, QUEUES_MS, () -> erasures.copy(false));
             if (options.withAcls()) {
                 repeat(
                         copier,

@@ -3,6 +3,7 @@ package io.taffrail.copy.mirror;
 import io.taffrail.copy.kafka.Router;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.copy.run.Run;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import io.taffrail.kernel.mirror.MirrorReport;
 import io.taffrail.kernel.mirror.MirrorReport.Kind;
@@ -15,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How far this process has copied each kind of state, for its report and its log. Thread-safe. */
@@ -104,8 +106,23 @@ final class PartStates {
         }
     }
 
-    synchronized List<Part> parts() {
-        return List.copyOf(parts.values());
+    /** Below the level of erasures, a gateway can be unable to read a report with that kind. */
+    synchronized List<Part> parts(short targetLevel) {
+        Map<Kind, Part> shown = new EnumMap<>(parts);
+        if (targetLevel < RulesLevels.ERASURES
+                && shown.remove(Kind.ERASURES) instanceof Part part) {
+            shown.computeIfPresent(
+                    Kind.RECORDS,
+                    (kind, records) ->
+                            new Part(
+                                    kind,
+                                    records.copiedUpToMs(),
+                                    Stream.concat(
+                                                    records.problems().stream(),
+                                                    part.problems().stream())
+                                            .toList()));
+        }
+        return List.copyOf(shown.values());
     }
 
     /**

@@ -53,7 +53,7 @@ final class Primary {
     void reportObstacle(Consumer<String> problems) throws IOException {
         if (source.isTaffrail()) {
             problems.accept(
-                    "Users, API keys, webhooks and idempotency keys are not copied, and queues only with their start offsets. Make the mirror's user a super user of the source, or accept that with --without-users.");
+                    "Users, API keys, webhooks, idempotency keys and erasures are not copied, and queues only with their start offsets. Make the mirror's user a super user of the source, or accept that with --without-users.");
         }
     }
 }

@@ -126,6 +126,8 @@ final class PromotionChecks {
                         .orThrow()
                         .problems());
         problems.addAll(new InboundCopy(clusters, options, log).copy(true));
+        problems.addAll(
+                new ErasureCopy(clusters, plan.names()::contains, log).copy(true).problems());
         if (options.withAcls()) {
             problems.addAll(
                     new AccessCopy(clusters, options, log, true).copy().orThrow().problems());

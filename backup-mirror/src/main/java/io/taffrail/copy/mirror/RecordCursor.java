@@ -1,9 +1,12 @@
 package io.taffrail.copy.mirror;
 
 import io.taffrail.copy.run.CopyException;
+import io.taffrail.kernel.metadata.KeyDigests;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.records.ScheduledRecord;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.util.Iterator;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
@@ -114,6 +117,17 @@ final class RecordCursor implements AutoCloseable {
     long keyHash() {
         add(reader.key());
         return takeHash();
+    }
+
+    /** Identifies the record to an erasure; null if none can remove it. */
+    byte @Nullable [] keyDigest(boolean isInSchedule) {
+        ByteBuffer key = isInSchedule ? ScheduledRecord.deliveredKey(reader) : reader.key();
+        if (key == null) {
+            return null;
+        }
+        MessageDigest hasher = KeyDigests.newHasher();
+        hasher.update(key.duplicate());
+        return hasher.digest();
     }
 
     private long digest() {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 final class MirrorPromoteCommand implements Callable<Integer> {
 
     private static final String LOSSES =
-            "Later records may be missing, and later transactions may be partial. Groups, queues and webhooks can repeat records, and positions in topics can refer to missing ones.";
+            "Later records may be missing, and later transactions may be partial. Groups, queues and webhooks can repeat records, and positions in topics can refer to missing ones. Repeat any later erasure.";
 
     @Mixin private TargetCluster cluster = new TargetCluster();
     @Mixin private SourceOptions source = new SourceOptions();

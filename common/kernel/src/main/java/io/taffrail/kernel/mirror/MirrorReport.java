@@ -33,7 +33,8 @@ public record MirrorReport(
         QUEUES("queues"),
         SCHEMAS("schemas"),
         ACCESS("access control"),
-        IDEMPOTENCY_KEYS("idempotency keys");
+        IDEMPOTENCY_KEYS("idempotency keys"),
+        ERASURES("erasures");
 
         private final String text;
 

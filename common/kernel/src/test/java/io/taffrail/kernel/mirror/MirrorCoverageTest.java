@@ -57,7 +57,8 @@ class MirrorCoverageTest {
                         "queues behind 900000",
                         "schemas not_copied -1",
                         "access behind -1",
-                        "idempotency_keys not_copied -1");
+                        "idempotency_keys not_copied -1",
+                        "erasures not_copied -1");
     }
 
     @Test

@@ -61,6 +61,7 @@ public final class MirrorSimulation {
     /** The topics that cannot be promoted, with the reasons. */
     private final Map<String, String> stopped = new TreeMap<>();
 
+    private final boolean erases;
     private final Site source;
     private final Site target;
     private final TargetTraffic traffic;
@@ -78,6 +79,7 @@ public final class MirrorSimulation {
         random = new Random(seed);
         release = Release.values()[(int) (seed % Release.values().length)];
         isSweep = seed % 4 == 3;
+        erases = release == Release.TAFFRAIL && seed / Release.values().length % 2 == 1;
         limits = new Limits(1, 200 + random.nextInt(3_000), 0, 0, 10_000, 0, 0, 0);
         workers = 1 + random.nextInt(6);
         source = new Site(random, 3);
@@ -165,6 +167,9 @@ public final class MirrorSimulation {
         source.repeat(200, clients()::importRow);
         source.repeat(200, clients()::process);
         source.repeat(400, keyed::write);
+        if (erases) {
+            source.repeat(3_000, clients()::erase);
+        }
         if (release != Release.KAFKA_2_8_WITHOUT_TOPIC_IDS && random.nextInt(3) == 0) {
             source.repeat(12_000, clients()::recreateTopic);
         }

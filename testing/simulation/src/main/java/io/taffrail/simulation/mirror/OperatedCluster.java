@@ -24,12 +24,14 @@ import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
+import io.taffrail.simulation.backup.KeyErasure;
 import io.taffrail.simulation.backup.Site;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
@@ -43,6 +45,9 @@ final class OperatedCluster {
 
     /** Each name is that of a consumer group at some times, and of a queue at others. */
     static final List<String> GROUPS = List.of("g", "h");
+
+    /** Each write has one record of each. */
+    static final List<String> KEYS = List.of("key-0", "key-1", "key-2");
 
     private static final Caller OWNER = Caller.anonymous("");
     private static final String NAME = "partner";
@@ -88,10 +93,29 @@ final class OperatedCluster {
     void write(String topic) {
         new Administration(router).createTopic(topic, 1, 1, Map.of(), false);
         var batch = new BatchWriter(Compression.NONE, Integer.MAX_VALUE);
-        for (int i = 0; i < 3; i++) {
-            batch.append(site.clock.nowMs(), new byte[1], new byte[++changes], List.of());
+        for (String key : KEYS) {
+            batch.append(
+                    site.clock.nowMs(),
+                    key.getBytes(StandardCharsets.UTF_8),
+                    new byte[++changes],
+                    List.of());
         }
         new Logs(router).append(partitionOf(topic), batch.build());
+    }
+
+    void erase(String topic, String key) {
+        if (router.metadata().image().topic(topic) instanceof TopicImage existing) {
+            KeyErasure.of(router, existing, key, new UUID(0, ++changes)).start(router);
+            awaitErasures();
+        }
+    }
+
+    /** Waits until no read returns erased records. */
+    void awaitErasures() {
+        while (router.metadata().image().erasures().all().stream()
+                .anyMatch(each -> !each.progress().isHidden())) {
+            site.sleeper.sleep(100);
+        }
     }
 
     void delete(String topic) {
@@ -230,7 +254,7 @@ final class OperatedCluster {
                                                 group.isShareGroup() ? Kind.QUEUE : Kind.OFFSET,
                                                 each.topic(),
                                                 name),
-                                        each.offset())));
+                                        group.isShareGroup() ? nextJob(each) : each.offset())));
         AccessImage access = site.image().access();
         access.users()
                 .forEach(user ->
@@ -244,16 +268,25 @@ final class OperatedCluster {
         return state;
     }
 
-    /** The length of a value identifies its write. */
-    private List<Integer> valuesOf(String topic) {
-        List<Integer> values = new ArrayList<>();
-        for (long end = end(topic); values.size() < end; ) {
-            MemoryRecords.readableRecords(
-                            new Logs(router)
-                                    .fetch(partitionOf(topic), values.size(), -1, 1 << 20)
-                                    .batches())
-                    .records()
-                    .forEach(record -> values.add(record.valueSize()));
+    /** A queue passes erased offsets whenever it reads them. */
+    private long nextJob(Commit start) {
+        return valuesOf(start.topic()).keySet().stream()
+                .filter(offset -> offset >= start.offset())
+                .findFirst()
+                .orElse(Math.max(start.offset(), end(start.topic())));
+    }
+
+    /** By offset, the length of each value, which identifies its write. */
+    Map<Long, Integer> valuesOf(String topic) {
+        Map<Long, Integer> values = new TreeMap<>();
+        for (long offset = 0, end = end(topic); offset < end; ) {
+            var fetched = new Logs(router).fetch(partitionOf(topic), offset, -1, 1 << 20);
+            for (var batch : MemoryRecords.readableRecords(fetched.batches()).batches()) {
+                if (!batch.isControlBatch()) {
+                    batch.forEach(record -> values.put(record.offset(), record.valueSize()));
+                }
+                offset = batch.nextOffset();
+            }
         }
         return values;
     }

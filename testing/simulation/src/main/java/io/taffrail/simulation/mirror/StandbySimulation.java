@@ -61,6 +61,7 @@ public final class StandbySimulation {
 
     private enum Step {
         WRITE,
+        ERASE,
         DELETE,
         DELETE_COPY,
         RETIRE,
@@ -124,6 +125,11 @@ public final class StandbySimulation {
         }
         Set<String> earlier = promotedIn(standby);
         boolean isForced = random.nextBoolean();
+        if (!isForced && random.nextBoolean()) {
+            killMirror();
+            history.add("an outstanding erasure");
+            primary.erase(OperatedCluster.TOPICS.getLast(), pick(OperatedCluster.KEYS));
+        }
         promote(MirrorOptions.ALL, isForced, random.nextInt(150));
         String failure = promote(MirrorOptions.ALL, isForced, NEVER);
         require(failure == null, "a healthy standby is not promoted: " + failure);
@@ -138,6 +144,15 @@ public final class StandbySimulation {
         history.add(step + " " + topic + " " + group);
         switch (step) {
             case WRITE -> primary.write(topic);
+            case ERASE -> {
+                // A promoted topic has its own erasures.
+                if (!standby.isPromoted(topic)) {
+                    if (random.nextBoolean()) {
+                        primary.write(topic);
+                    }
+                    primary.erase(topic, pick(OperatedCluster.KEYS));
+                }
+            }
             case DELETE, RETIRE, KEEP -> {
                 disturbed.add(topic);
                 primary.delete(topic);
@@ -195,6 +210,7 @@ public final class StandbySimulation {
     private void requireHarmlessDryRun(OperatedCluster primary, OperatedCluster standby) {
         killMirror();
         source.sleeper.sleep(500);
+        standby.awaitErasures();
         Supplier<List<Object>> both =
                 () -> List.of(primary.state(), standby.state(), promotedIn(standby));
         List<Object> before = both.get();

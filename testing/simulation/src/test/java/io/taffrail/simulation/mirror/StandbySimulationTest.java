@@ -53,6 +53,8 @@ class StandbySimulationTest {
         "a revocation is neither copied nor reported, copy.mirror.AccessCopy, report, NOTHING",
         "a tried consumer keeps its offset, copy.mirror.PositionCopy, isAhead, NOTHING",
         "a deleted group stays, copy.mirror.PositionCopy, deleteSurplus, NOTHING",
+        "an erasure is marked but not applied, copy.mirror.ErasureCopy, start, NOTHING",
+        "an erased record is a divergence, copy.mirror.Chunk, isRewrittenAt, NOTHING",
     })
     @Tag("swarm")
     @Tag("planted-bugs")

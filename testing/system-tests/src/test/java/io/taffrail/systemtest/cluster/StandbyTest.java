@@ -102,7 +102,8 @@ class StandbyTest {
                             "group offsets",
                             "queues",
                             "access control",
-                            "idempotency keys")) {
+                            "idempotency keys",
+                            "erasures")) {
                 assertThat(status.output()).containsPattern(kind + " +current");
             }
         });
