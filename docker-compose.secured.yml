@@ -70,6 +70,7 @@ services:
 
   backup: {<<: *secured, environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties}}
   mirror: {<<: *secured, environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties}}
+  setup: {<<: *secured, environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties, TAFFRAIL_HTTP: "https://gateway-1:8080"}}
 
   # Scrapes metrics as the first user. In production, create a user with only DESCRIBE permission on the cluster.
   prometheus:

@@ -5,6 +5,7 @@
 #   curl -d '{"orderId":1}' localhost:8080/topics/orders/records
 #   kcat -b localhost:9092 -C -t orders -e
 #
+#   docker compose run --rm setup                    applies setup/taffrail.yaml (docs/guides/setup.md)
 #   docker compose --profile observability up -d     adds Prometheus and Grafana (localhost:3000)
 #   docker compose --profile connect up -d           adds a Kafka Connect worker (localhost:8083), after ./taffrail build connect
 #   docker compose --profile backup up -d            backs up the cluster every hour (docs/guides/backup.md)
@@ -187,6 +188,22 @@ services:
       CLASSPATH: /etc/taffrail/source/*
       TAFFRAIL_JAVA_OPTS: ${MIRROR_JAVA_OPTS:-}
     volumes: ["${MIRROR_SOURCE_DIRECTORY:-./deploy/mirror}:/etc/taffrail/source:ro"]
+
+  # Pass the file's variables with -e, as in `docker compose run --rm -e MAIL_SECRET setup`.
+  setup:
+    profiles: [setup]
+    image: ${TAFFRAIL_IMAGES:-taffrail}-gateway:${TAFFRAIL_VERSION:-local}
+    restart: "no"
+    depends_on:
+      gateway-1: {condition: service_healthy}
+      gateway-2: {condition: service_healthy}
+    command: apply /etc/taffrail/setup/taffrail.yaml ${SETUP_OPTIONS:-}
+    healthcheck: {disable: true}
+    environment:
+      TAFFRAIL_BROKERS: broker-1:9092,broker-2:9092,broker-3:9092
+      TAFFRAIL_HTTP: http://gateway-1:8080
+      TAFFRAIL_CONNECT: ${TAFFRAIL_GATEWAY_CONNECTURL:-}
+    volumes: ["${SETUP_DIRECTORY:-./setup}:/etc/taffrail/setup:ro,z"]
 
   prometheus:
     <<: *service

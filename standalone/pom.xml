@@ -25,6 +25,11 @@
         <exclusion><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <!-- `up` and the embedded jar run its command `apply` in a child process. -->
+    <dependency>
+      <groupId>io.taffrail</groupId><artifactId>cli</artifactId><scope>runtime</scope><optional>true</optional>
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><optional>true</optional></dependency>
     <!-- Those who use the embedded jar have JUnit; a running system has not. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope><optional>true</optional></dependency>

@@ -1,5 +1,4 @@
-// Creates the topics and the webhook, and starts the shop, the worker and the receiver in one process.
-import { randomBytes } from "node:crypto";
+// Starts the shop, the worker and the receiver in one process.
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { Taffrail } from "./target/client.mjs";
@@ -7,8 +6,7 @@ import { receiver } from "./receiver.mjs";
 import { shop } from "./shop.mjs";
 import { packOrders } from "./worker.mjs";
 
-const { GATEWAY, SHOP_PORT, SHOP_PASSWORD } = process.env;
-const CLUSTER = "/v3/clusters/local";
+const { GATEWAY, SHOP_PORT, SHOP_PASSWORD, MAIL_SECRET } = process.env;
 const address = `http://localhost:${SHOP_PORT}`;
 
 async function request(method, path, body) {
@@ -18,14 +16,9 @@ async function request(method, path, body) {
   return response.json();
 }
 
-await request("POST", `${CLUSTER}/topics`, { topic_name: "orders" });
-await request("POST", `${CLUSTER}/topics`, { topic_name: "dlq.orders", configs: [{ name: "errors.deadletterqueue.group.enable", value: "true" }] });
-await request("PUT", "/topics/orders/queues/packers", { configs: { "errors.deadletterqueue.topic.name": "dlq.orders", "share.retry.backoff.ms": 1000 } });
-
-const { key } = await request("POST", `${CLUSTER}/api-keys`, { label: "live-orders" });
+const { key } = await request("POST", "/v3/clusters/local/api-keys", { label: "live-orders" });
 const taffrail = new Taffrail(GATEWAY, { token: key });
-const secret = `whsec_${randomBytes(32).toString("base64")}`;
-const routes = { ...shop(taffrail, GATEWAY, (scope) => request("POST", "/tokens", scope)), ...receiver(secret) };
+const routes = { ...shop(taffrail, GATEWAY, (scope) => request("POST", "/tokens", scope)), ...receiver(MAIL_SECRET) };
 
 const server = createServer(async (incoming, response) => {
   try {
@@ -39,7 +32,6 @@ const server = createServer(async (incoming, response) => {
   }
 });
 await once(server.listen(Number(SHOP_PORT), "localhost"), "listening");
-await request("PUT", "/topics/orders/webhooks/mail", { url: `${address}/mail`, secret });
 
 console.log(`The shop is at ${address}/?customer=ada`);
 await packOrders(taffrail);

@@ -144,6 +144,24 @@ backup:
   nodeSelector: {}
   tolerations: []
 
+# A Job that runs `taffrail apply` after each install and upgrade (docs/guides/setup.md). With tls.enabled, the TLS secret needs ca.crt.
+setup:
+  # The file's text: --set-file setup.file=taffrail.yaml. It is stored in a ConfigMap, so use variables for secrets.
+  file: ""
+  # The schema files that it names, by name: --set-file 'setup.files.orders\.avsc=orders.avsc'.
+  files: {}
+  # The prefixes for --prune.
+  prune: []
+  # A secret whose keys become the file's variables.
+  secretName: ""
+  # With security.enabled: a secret with the keys username and password of the user who applies it.
+  userSecretName: ""
+  resources:
+    requests: {cpu: 250m, memory: 384Mi}
+    limits: {memory: 384Mi}
+  nodeSelector: {}
+  tolerations: []
+
 # A Deployment that runs `taffrail mirror run`, which copies another cluster into this one (docs/guides/kubernetes.md).
 mirror:
   enabled: false
@@ -241,7 +259,7 @@ ingress:
   tlsSecretName: ""
 
 # Restricts which pods can connect. Without security.enabled, nothing else restricts access.
-# Only gateways and other workers can connect to Kafka Connect.
+# Only gateways, other workers and the set-up job can connect to Kafka Connect.
 networkPolicy:
   enabled: true
   # NetworkPolicyPeers that may connect to the Kafka and HTTP ports of brokers and gateways; defaults to all pods in the namespace. An empty list allows none. The port of external.enabled stays open to all sources.

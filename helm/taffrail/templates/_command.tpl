@@ -7,6 +7,11 @@ Pods that run the command line against this release, as a super user. Each templ
 {{- if and $security.enabled (or (index . 2).userSecretName (not $security.transition)) -}}true{{- end -}}
 {{- end -}}
 
+{{/* The set-up uses HTTP, which can have TLS without authentication. */}}
+{{- define "taffrail.command.needsAuthority" -}}
+{{- if or (include "taffrail.command.authenticates" .) (and (eq (index . 1) "setup") (index . 0).Values.tls.enabled) -}}true{{- end -}}
+{{- end -}}
+
 {{/* The container, except for its arguments and mounts. */}}
 {{- define "taffrail.command.container" -}}
 {{- $root := index . 0 -}}{{- $kind := index . 1 -}}{{- $values := index . 2 -}}
@@ -37,6 +42,9 @@ env:
     valueFrom:
       secretKeyRef: {name: {{ $user | quote }}, key: password}
 {{- end }}
+{{- if and (not $authenticates) (include "taffrail.command.needsAuthority" .) }}
+  - {name: TAFFRAIL_SECURITY_TRUSTEDCAFILE, value: /etc/taffrail/tls/ca.crt}
+{{- end }}
 {{- if $values.jarsVolume }}
   - {name: CLASSPATH, value: "/etc/taffrail/jars/*"}
 {{- end }}
@@ -61,7 +69,7 @@ securityContext: {{- include "taffrail.containerSecurity" $root | nindent 2 }}
 
 {{- define "taffrail.command.mounts" -}}
 - {name: tmp, mountPath: /tmp}
-{{- if include "taffrail.command.authenticates" . }}
+{{- if include "taffrail.command.needsAuthority" . }}
 - {name: authority, mountPath: /etc/taffrail/tls, readOnly: true}
 {{- end }}
 {{- end -}}
@@ -69,7 +77,7 @@ securityContext: {{- include "taffrail.containerSecurity" $root | nindent 2 }}
 {{- define "taffrail.command.volumes" -}}
 - name: tmp
   emptyDir: {}
-{{- if include "taffrail.command.authenticates" . }}
+{{- if include "taffrail.command.needsAuthority" . }}
 - name: authority
   secret:
     secretName: {{ include "taffrail.tlsSecret" (index . 0) | quote }}

@@ -61,6 +61,12 @@ spec:
     - ports: [{port: external}]
 {{- end }}
 {{- end }}
+{{- if and (default dict $.Values.setup).file (has $kind (list "gateway" "connect")) }}
+    - from:
+        - podSelector:
+            matchLabels: {{- include "taffrail.selector" (list $ "setup") | nindent 14 }}
+      ports: [{port: http}]
+{{- end }}
 {{- if and $.Values.networkPolicy.monitoring (ne $kind "connect") }}
     - from: {{- toYaml $.Values.networkPolicy.monitoring | nindent 8 }}
       ports: [{port: http}]

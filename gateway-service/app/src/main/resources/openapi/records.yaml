@@ -436,6 +436,11 @@ components:
       in: query
       description: Apply exactly the plan of this dry run. Fails with 409 if the target has changed.
       schema: {type: string}
+    new_topic:
+      name: new_topic
+      in: query
+      description: In a dry run, validates the request although its topic does not exist yet.
+      schema: {type: boolean}
     force:
       name: force
       in: query

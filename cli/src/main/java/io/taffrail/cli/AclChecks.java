@@ -53,7 +53,7 @@ final class AclChecks {
             throw new CommandFailure(why);
         }
         String host = acl.entry().host();
-        if (!host.matches("\\*|([\\d.]+|\\[?[\\p{XDigit}.]*:[\\p{XDigit}:.]*]?)(/\\d{1,3})?")) {
+        if (!AclText.isHost(host)) {
             throw new CommandFailure(
                     "--host "
                             + host

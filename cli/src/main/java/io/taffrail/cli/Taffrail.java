@@ -28,6 +28,8 @@ import io.taffrail.cli.gateway.TransactionCommand;
 import io.taffrail.cli.gateway.WebhookCommand;
 import io.taffrail.cli.registry.SchemaCommand;
 import io.taffrail.cli.secure.SecureCommand;
+import io.taffrail.cli.setup.ApplyCommand;
+import io.taffrail.cli.setup.ExportCommand;
 import io.taffrail.cli.sql.ProcessMemory;
 import io.taffrail.copy.run.CopyException;
 import io.taffrail.objectstore.StoreException;
@@ -67,6 +69,8 @@ public final class Taffrail {
     private static final List<Class<?>> COMMANDS =
             List.of(
                     LauncherCommand.Up.class,
+                    ApplyCommand.class,
+                    ExportCommand.class,
                     TopicCommand.class,
                     ProduceCommand.class,
                     ConsumeCommand.class,

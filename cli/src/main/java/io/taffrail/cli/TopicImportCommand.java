@@ -5,6 +5,8 @@ import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.setup.TopicDefinitions;
+import io.taffrail.cli.setup.TopicImport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,7 +43,7 @@ final class TopicImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        JsonNode done = gateway.send(planned, "PUT", "topic-definitions", content());
+        JsonNode done = gateway.send(planned, "PUT", TopicDefinitions.PATH, content());
         if (output.isJson()) {
             Output.jsonLines(json(done));
             return 0;
@@ -50,19 +52,15 @@ final class TopicImportCommand implements Callable<Integer> {
         if (!rows.isEmpty()) {
             Output.table(List.of("TOPIC", "SETTING", "BEFORE", "AFTER"), rows);
         }
-        for (JsonNode topic : done.path("data")) {
-            if (topic.has("warning")) {
-                System.out.println(
-                        topic.path("topic_name").asString("")
-                                + ": "
-                                + topic.path("warning").asString(""));
+        for (TopicImport topic : TopicImport.of(done)) {
+            if (topic.warning() != null) {
+                System.out.println(topic.name() + ": " + topic.warning());
             }
-            if (topic.path("may_delete_records").asBoolean(false)) {
+            if (topic.mayDeleteRecords()) {
                 System.out.println(
                         "the retention of %s is reduced: older records %s deleted"
                                 .formatted(
-                                        topic.path("topic_name").asString(""),
-                                        planned.isDryRun() ? "would be" : "will be"));
+                                        topic.name(), planned.isDryRun() ? "would be" : "will be"));
             }
         }
         System.out.println(summary(done));
@@ -86,14 +84,13 @@ final class TopicImportCommand implements Callable<Integer> {
 
     private static List<List<String>> rows(JsonNode done) {
         List<List<String>> rows = new ArrayList<>();
-        for (JsonNode topic : done.path("data")) {
-            boolean isNew = topic.path("is_new").asBoolean(false);
-            for (JsonNode change : topic.path("changes")) {
+        for (TopicImport topic : TopicImport.of(done)) {
+            for (JsonNode change : topic.changes()) {
                 rows.add(
                         List.of(
-                                topic.path("topic_name").asString(""),
+                                topic.name(),
                                 change.path("name").asString(""),
-                                isNew ? "-" : text(change.path("before")),
+                                topic.isNew() ? "-" : text(change.path("before")),
                                 text(change.path("after"))));
             }
         }
@@ -106,14 +103,14 @@ final class TopicImportCommand implements Callable<Integer> {
 
     private List<Map<String, @Nullable Object>> json(JsonNode done) {
         List<Map<String, @Nullable Object>> lines = new ArrayList<>();
-        for (JsonNode topic : done.path("data")) {
+        for (TopicImport topic : TopicImport.of(done)) {
             var line = new LinkedHashMap<String, @Nullable Object>();
-            line.put("topic", topic.path("topic_name"));
-            line.put("created", topic.path("is_new"));
-            line.put("changes", topic.path("changes"));
-            line.put("may_delete_records", topic.path("may_delete_records"));
-            if (topic.has("warning")) {
-                line.put("warning", topic.path("warning"));
+            line.put("topic", topic.name());
+            line.put("created", topic.isNew());
+            line.put("changes", topic.changes());
+            line.put("may_delete_records", topic.mayDeleteRecords());
+            if (topic.warning() != null) {
+                line.put("warning", topic.warning());
             }
             line.put("dry_run", planned.isDryRun());
             lines.add(planned.json(line));

@@ -41,6 +41,7 @@ class CommandsTest {
 
     private static final List<String> WRITING =
             List.of(
+                    "apply",
                     "topic create",
                     "topic alter",
                     "topic purge",

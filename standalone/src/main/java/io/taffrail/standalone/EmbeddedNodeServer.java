@@ -4,6 +4,7 @@ import io.taffrail.service.start.StartFailure;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,16 +68,19 @@ final class EmbeddedNodeServer {
     }
 
     /**
-     * @param request {@code start} and the options of {@code up}, or {@code stop} and a data
-     *     directory
-     * @return for a start, the data directory and the Kafka and HTTP addresses; for a stop,
-     *     nothing; for a failure, only the reason
+     * @param request {@code start} and the options of {@code up}; {@code apply}, a data directory,
+     *     a file and its variables as NAME=VALUE; or {@code stop} and a data directory
+     * @return for a start, the data directory and the Kafka and HTTP addresses; for a failure, only
+     *     the reason; otherwise nothing
      */
     private String[] handle(List<String> request) {
         List<String> rest = request.subList(1, request.size());
         try {
             if (request.getFirst().equals("start")) {
                 return start(rest);
+            }
+            if (request.getFirst().equals("apply")) {
+                return apply(rest.get(0), Path.of(rest.get(1)), rest.subList(2, rest.size()));
             }
             stop(rest.getFirst());
             return new String[0];
@@ -103,6 +107,21 @@ final class EmbeddedNodeServer {
             data.close();
             throw e;
         }
+    }
+
+    private String[] apply(String directory, Path file, List<String> assignments)
+            throws IOException, InterruptedException {
+        Map<String, String> variables = new HashMap<>();
+        assignments.stream()
+                .map(each -> each.split("=", 2))
+                .forEach(each -> variables.put(each[0], each[1]));
+        // It belongs to the developer's own cluster.
+        variables.remove(StartupSetup.CLIENT_CONFIG);
+        Standalone node = Objects.requireNonNull(running.get(directory), directory).node;
+        Process command =
+                new StartupSetup(file, variables).command(node).redirectErrorStream(true).start();
+        String output = new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return command.waitFor() == 0 ? new String[0] : new String[] {output.strip()};
     }
 
     private void stop(String directory) throws IOException {

@@ -8,17 +8,23 @@ import io.taffrail.service.settings.Service;
 import io.taffrail.service.settings.StartSettings;
 import io.taffrail.service.start.ExposureCheck;
 import io.taffrail.service.start.ServiceStart;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 
 /** A running node with a controller, a broker and a gateway. */
 public final class Standalone implements AutoCloseable {
@@ -107,10 +113,22 @@ public final class Standalone implements AutoCloseable {
     }
 
     public String httpUrl() {
+        return scheme() + "://" + places.httpAddress(httpPort());
+    }
+
+    /** For clients on this machine or in this container. */
+    String localHttpUrl() {
+        return scheme() + "://" + places.localHttpAddress(httpPort());
+    }
+
+    List<Path> dataDirectories() {
+        return places.data();
+    }
+
+    private String scheme() {
         Ssl encryption =
                 Binder.get(context.getEnvironment()).bind("server.ssl", Ssl.class).orElse(null);
-        String scheme = Ssl.isEnabled(encryption) ? "https" : "http";
-        return scheme + "://" + places.httpAddress(httpPort());
+        return Ssl.isEnabled(encryption) ? "https" : "http";
     }
 
     public String bootstrapServers() {
@@ -122,10 +140,10 @@ public final class Standalone implements AutoCloseable {
         context.close();
     }
 
-    private static Standalone startOrEnd(UpCommand command) {
+    private static Standalone startOrEnd(UpCommand command, SpringApplication application) {
         var membership = new Membership(command, System.getenv());
         ConfigurableApplicationContext running =
-                ServiceStart.run(application(command), membership::settings, List.of());
+                ServiceStart.run(application, membership::settings, List.of());
         try {
             var node = new Standalone(running);
             membership.follow(running.getBean(JoinedControllers.class));
@@ -138,6 +156,39 @@ public final class Standalone implements AutoCloseable {
         }
     }
 
+    /** Readiness probes fail until the file is applied. */
+    private static Standalone startAndApply(UpCommand command, StartupSetup setup) {
+        var isApplied = new AtomicBoolean();
+        HealthIndicator health =
+                () -> (isApplied.get() ? Health.up() : Health.outOfService()).build();
+        SpringApplication application = application(command);
+        application.addInitializers(context -> {
+            context.getBeanFactory().registerSingleton("setupHealthIndicator", health);
+            String checks =
+                    context.getEnvironment().getProperty(UpOptions.READINESS_CHECKS) + ",setup";
+            context.getEnvironment()
+                    .getPropertySources()
+                    .addFirst(
+                            new MapPropertySource(
+                                    "setup", Map.of(UpOptions.READINESS_CHECKS, checks)));
+        });
+        Standalone node = startOrEnd(command, application);
+        try {
+            isApplied.set(setup.apply(node));
+        } catch (IOException | InterruptedException e) {
+            throw ServiceStart.exit(e);
+        }
+        if (!isApplied.get()) {
+            System.err.println(
+                    "taffrail: cannot start: "
+                            + setup
+                            + " was not applied: fix the error above, or start without the file");
+            // Unlike a failed start, this one has logs to close.
+            System.exit(1);
+        }
+        return node;
+    }
+
     public static void main(String[] arguments) {
         long startedNs = System.nanoTime();
         if (List.of(arguments).contains("--help") || List.of(arguments).contains("-h")) {
@@ -145,12 +196,17 @@ public final class Standalone implements AutoCloseable {
             return;
         }
         UpCommand command;
+        StartupSetup setup;
         try {
             command = UpCommand.parse(arguments);
+            setup = StartupSetup.of(command.setup(), System.getenv());
         } catch (IllegalArgumentException e) {
             throw ServiceStart.exitWithUsageError(e, "up");
         }
-        Standalone node = startOrEnd(command);
+        Standalone node =
+                setup == null
+                        ? startOrEnd(command, application(command))
+                        : startAndApply(command, setup);
         System.out.printf(
                 "taffrail is up (%.1f s): %s for REST, WebSocket and the dashboard; Kafka clients at"
                         + " %s; data in %s%n",

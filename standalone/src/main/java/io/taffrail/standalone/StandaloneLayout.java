@@ -113,6 +113,10 @@ record StandaloneLayout(
         return address(isAdvertised ? advertisedHost : reachable(httpHost), port);
     }
 
+    String localHttpAddress(int port) {
+        return address(reachable(httpHost), port);
+    }
+
     /** The Kafka address that is advertised to clients. */
     String kafkaAddress(int port) {
         return address(advertisedHost, advertisedPort == 0 ? port : advertisedPort);

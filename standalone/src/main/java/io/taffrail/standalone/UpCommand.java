@@ -19,16 +19,22 @@ import org.jspecify.annotations.Nullable;
  * @param settings the settings from its options, under the names that they have in a file
  * @param file a file with additional settings, or null
  * @param membership the values of the options for a multi-node cluster
+ * @param setup the file to apply before the node is ready, or null
  */
-record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, String> membership) {
+record UpCommand(
+        List<GivenSetting> settings,
+        @Nullable Path file,
+        Map<String, String> membership,
+        @Nullable Path setup) {
 
+    static final String APPLY = "--apply";
     static final String CLUSTER = "--cluster";
     static final String JOIN = "--join";
     static final String INVITATION = "--invitation";
     static final String CONTROLLER_PORT = "--controller-port";
 
     UpCommand(List<GivenSetting> settings, @Nullable Path file) {
-        this(settings, file, Map.of());
+        this(settings, file, Map.of(), null);
     }
 
     /** The settings that each option sets. */
@@ -49,7 +55,7 @@ record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, S
     static final String USAGE =
             """
                        usage: taffrail up [--config FILE] [--data DIR] [--http-port N] [--kafka-port N] [--host ADDRESS] [--advertise HOST[:PORT]] [--set NAME=VALUE]… [--passive]
-            [--cluster | --join ADDRESS [--invitation TEXT]] [--controller-port N] [--insecure]
+            [--cluster | --join ADDRESS [--invitation TEXT]] [--controller-port N] [--insecure] [--apply FILE]
 
                          --config FILE      read settings from a file in Kafka's server.properties format
                          --data DIR         the data directory (default: ./data)
@@ -60,6 +66,7 @@ record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, S
                          --advertise HOST[:PORT]
                                             the address advertised to clients (default: the listening address)
                          --set NAME=VALUE   set one setting, such as num.partitions=6
+                         --apply FILE       run `taffrail apply FILE` before the node is ready (or TAFFRAIL_APPLY)
                          --passive          serve only reads, until `taffrail cluster mode active`
                          --cluster          accept other nodes that join this one
                          --join ADDRESS     join the cluster of the node at this HTTP address, as HOST[:PORT] or a URL
@@ -77,6 +84,7 @@ record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, S
     static UpCommand parse(String... arguments) {
         var settings = new ArrayList<GivenSetting>();
         Path file = null;
+        Path setup = null;
         var membership = new HashMap<String, String>();
         Iterator<String> words = List.of(arguments).iterator();
         while (words.hasNext()) {
@@ -96,7 +104,11 @@ record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, S
             boolean isConfig = option.equals(ConfigOption.NAME);
             List<String> names = SETTINGS.getOrDefault(option, List.of());
             boolean isOfMembership = List.of(JOIN, INVITATION, CONTROLLER_PORT).contains(option);
-            if (names.isEmpty() && !isConfig && !isOfMembership && !option.equals(SET)) {
+            if (names.isEmpty()
+                    && !isConfig
+                    && !isOfMembership
+                    && !option.equals(SET)
+                    && !option.equals(APPLY)) {
                 throw new IllegalArgumentException("unknown option " + option + " for up");
             }
             if (!isJoined && !words.hasNext()) {
@@ -105,6 +117,11 @@ record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, S
             String value = isJoined ? word.substring(equals + 1) : words.next();
             if (isConfig) {
                 file = Path.of(value);
+            } else if (option.equals(APPLY)) {
+                if (setup != null) {
+                    throw new IllegalArgumentException(APPLY + " is repeated: use one file");
+                }
+                setup = Path.of(value);
             } else if (isOfMembership) {
                 check(option, value);
                 membership.put(option, value);
@@ -118,7 +135,7 @@ record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, S
         if (membership.containsKey(INVITATION) && !membership.containsKey(JOIN)) {
             throw new IllegalArgumentException(INVITATION + " requires " + JOIN);
         }
-        return new UpCommand(List.copyOf(settings), file, Map.copyOf(membership));
+        return new UpCommand(List.copyOf(settings), file, Map.copyOf(membership), setup);
     }
 
     /**

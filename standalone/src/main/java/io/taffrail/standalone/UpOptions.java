@@ -39,6 +39,8 @@ public record UpOptions(
     public static final UpOptions DEFAULT =
             new UpOptions(Path.of("data"), 8080, 9092, "127.0.0.1", Map.of());
 
+    static final String READINESS_CHECKS = "management.endpoint.health.group.readiness.include";
+
     /** The defaults of a single node. */
     private static final Map<String, String> OF_ONE_NODE =
             Map.of(
@@ -87,9 +89,7 @@ public record UpOptions(
         properties.put("taffrail.gateway.advertised-host", address.host());
         // Not in application.properties: a single service has the same class path, and does not
         // have all of these settings.
-        properties.put(
-                "management.endpoint.health.group.readiness.include",
-                "readinessState,controller,broker,gateway");
+        properties.put(READINESS_CHECKS, "readinessState,controller,broker,gateway");
         var all = new LinkedHashMap<>(OF_ONE_NODE);
         all.putAll(settings);
         all.forEach((name, value) -> {

@@ -47,11 +47,16 @@ public sealed class DryRunOptions permits DeletionOptions {
      * @throws PlanException if it is not the plan that {@code --plan-id} names
      */
     public boolean confirm(Plan plan) {
+        return confirm(plan, true);
+    }
+
+    /** Like {@link #confirm(Plan)}, for a command that only sometimes deletes something. */
+    public boolean confirm(Plan plan, boolean needsPrompt) {
         plan.require(confirmedId);
         if (isDryRun) {
             plan.effects().get().forEach(effect -> System.err.println(effect.text()));
         }
-        if (isInteractive()) {
+        if (needsPrompt && isInteractive()) {
             ask(plan.effects().get().stream().map(Effect::text).toList());
         }
         show(plan.id());

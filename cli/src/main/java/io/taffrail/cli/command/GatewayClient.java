@@ -154,6 +154,32 @@ public final class GatewayClient {
         return results;
     }
 
+    /**
+     * @param reason why the request was rejected; null if it has succeeded
+     */
+    public record Response(int status, JsonNode body, @Nullable String reason) {}
+
+    /** For {@link #call}. It keeps its connection open until it is closed. */
+    public static HttpClient newClient() {
+        return client().version(HttpClient.Version.HTTP_1_1).build();
+    }
+
+    /**
+     * For a command that sends many requests, and handles their rejections itself.
+     *
+     * @throws CommandFailure if the gateway is unreachable
+     */
+    public Response call(HttpClient client, String method, String path, @Nullable Object body)
+            throws InterruptedException {
+        HttpRequest request = withBody(method, path, body);
+        HttpResponse<String> response = exchange(client, request);
+        int status = response.statusCode();
+        String reason =
+                status < 300 ? null : rejection(request, status, response.body()).getMessage();
+        return new Response(
+                status, read(request, status, status / 100 == 3 ? "" : response.body()), reason);
+    }
+
     private HttpRequest withBody(String method, String path, @Nullable Object body) {
         return request(path)
                 .setHeader("Content-Type", "application/json")
@@ -260,6 +286,13 @@ public final class GatewayClient {
 
     private HttpResponse<String> exchange(HttpRequest request) throws InterruptedException {
         try (HttpClient client = client().build()) {
+            return exchange(client, request);
+        }
+    }
+
+    private HttpResponse<String> exchange(HttpClient client, HttpRequest request)
+            throws InterruptedException {
+        try {
             return client.send(request, BodyHandlers.ofString());
         } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
             throw unreachable();

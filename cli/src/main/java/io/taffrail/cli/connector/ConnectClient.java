@@ -75,6 +75,11 @@ public final class ConnectClient {
         return specified == null || specified.isBlank() ? null : specified;
     }
 
+    /** Whether an option, a variable or the profile names a worker. */
+    public boolean isSpecified() {
+        return specifiedUrl() != null;
+    }
+
     String url() {
         return Objects.requireNonNullElse(specifiedUrl(), DEFAULT_URL).replaceFirst("/$", "");
     }

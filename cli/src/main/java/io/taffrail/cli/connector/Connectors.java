@@ -16,13 +16,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /** The connector requests that the commands send to a worker. */
-final class Connectors {
+public final class Connectors {
 
     private static final String PASSWORD = "PASSWORD";
 
     private final ConnectClient connect;
 
-    Connectors(ConnectClient connect) {
+    public Connectors(ConnectClient connect) {
         this.connect = connect;
     }
 
@@ -54,7 +54,7 @@ final class Connectors {
     }
 
     /** The connector's settings, or null if it does not exist. */
-    @Nullable Map<String, String> config(String name) throws InterruptedException {
+    public @Nullable Map<String, String> config(String name) throws InterruptedException {
         Optional<JsonNode> found = connect.find(path(name) + "/config");
         if (found.isEmpty()) {
             return null;
@@ -78,7 +78,7 @@ final class Connectors {
     }
 
     /** The settings to mask, according to the definition of the connector's class. */
-    ConnectorSecrets secrets(Map<String, String> config) throws InterruptedException {
+    public ConnectorSecrets secrets(Map<String, String> config) throws InterruptedException {
         Set<String> passwords = new HashSet<>();
         String type = config.get("connector.class");
         if (type == null) {
@@ -99,9 +99,9 @@ final class Connectors {
      *
      * @param errors by setting
      */
-    record Validation(Map<String, List<String>> errors, ConnectorSecrets hidden) {}
+    public record Validation(Map<String, List<String>> errors, ConnectorSecrets hidden) {}
 
-    Validation validate(Map<String, String> config) throws InterruptedException {
+    public Validation validate(Map<String, String> config) throws InterruptedException {
         String type = config.getOrDefault("connector.class", "");
         JsonNode response =
                 connect.send(
@@ -128,16 +128,35 @@ final class Connectors {
     }
 
     /** Creates the connector, or replaces the configuration of an existing one. */
-    void save(String name, Map<String, String> config) throws InterruptedException {
+    public void save(String name, Map<String, String> config) throws InterruptedException {
         connect.send("PUT", path(name) + "/config", config);
     }
 
     /** Creates the connector in a state other than running. */
-    void create(String name, Map<String, String> config, String state) throws InterruptedException {
+    public void create(String name, Map<String, String> config, String state)
+            throws InterruptedException {
         connect.send(
                 "POST",
                 "/connectors",
                 Map.of("name", name, "config", config, "initial_state", state));
+    }
+
+    /** The state of each connector, sorted by name. */
+    public Map<String, String> states() throws InterruptedException {
+        var states = new TreeMap<String, String>();
+        all().forEach(each -> states.put(each.name(), each.connector().state()));
+        return states;
+    }
+
+    /**
+     * @throws CommandFailure if the worker has no connector of that class
+     */
+    public void requireInstalled(@Nullable String type) throws InterruptedException {
+        InstalledPlugins.of(connect, false).require(type);
+    }
+
+    public void delete(String name) throws InterruptedException {
+        connect.send("DELETE", path(name), null);
     }
 
     /** The configurations are part of the plan's id, so that a replaced connector is detected. */

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Detects the type of a schema. */
-final class SchemaTypeDetector {
+public final class SchemaTypeDetector {
 
     /** Types that JSON Schema does not have. */
     private static final Set<String> AVRO_TYPES =
@@ -31,7 +31,7 @@ final class SchemaTypeDetector {
      * Uses the file extension. With {@code .json} or an unknown extension, the content decides,
      * because such a file may also hold an Avro schema.
      */
-    static SchemaType of(String file, String text) {
+    public static SchemaType of(String file, String text) {
         String name = file.toLowerCase(Locale.ROOT);
         if (name.endsWith(".avsc")) {
             return SchemaType.AVRO;

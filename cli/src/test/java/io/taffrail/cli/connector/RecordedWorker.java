@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A mock Kafka Connect worker that returns the responses that the test registers. */
-final class RecordedWorker implements AutoCloseable {
+public final class RecordedWorker implements AutoCloseable {
 
     private final HttpServer server;
     private final Map<String, String> responses = new ConcurrentHashMap<>();
@@ -22,20 +22,20 @@ final class RecordedWorker implements AutoCloseable {
     private final AtomicInteger rebalancing = new AtomicInteger();
     private volatile boolean isSilent;
 
-    RecordedWorker() throws IOException {
+    public RecordedWorker() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::respond);
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
     /**
      * @param request such as {@code GET /connectors/orders/status}
      */
-    RecordedWorker knows(String request, String response) {
+    public RecordedWorker knows(String request, String response) {
         responses.put(request, response);
         return this;
     }
@@ -51,7 +51,7 @@ final class RecordedWorker implements AutoCloseable {
     }
 
     /** The mutating requests, each with its body. */
-    List<String> changes() {
+    public List<String> changes() {
         return requests.stream()
                 .filter(each -> !each.startsWith("GET") && !each.contains("/validate"))
                 .toList();

@@ -67,6 +67,11 @@ public record AclText(
                         .formatted(operation, type);
     }
 
+    /** Whether it has the form of an IP address or range, or is {@code *}. */
+    public static boolean isHost(String host) {
+        return host.matches("\\*|([\\d.]+|\\[?[\\p{XDigit}.]*:[\\p{XDigit}:.]*]?)(/\\d{1,3})?");
+    }
+
     private @Nullable String lackOfName() {
         boolean isTopic = type.equals(TOPIC);
         if (name.contains("*") || (isTopic && name.contains("?"))) {

@@ -52,6 +52,11 @@ record Chart(List<Manifest> manifests) {
      * helm.sh/hook}.
      */
     static Chart hooks(Path directory) throws IOException {
+        return hooks(directory, Map.of());
+    }
+
+    /** As above, with some values overridden. */
+    static Chart hooks(Path directory, Map<String, ?> values) throws IOException {
         try (Stream<Path> files = Files.walk(HOME, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = directory.resolve(HOME.relativize(file).toString());
@@ -59,13 +64,14 @@ record Chart(List<Manifest> manifests) {
                 Files.writeString(copy, Files.readString(file).replace("helm.sh/hook", "hook"));
             }
         }
-        return parse(
+        TemplateCommand command =
                 new Helm(directory)
                         .template()
                         .withName("t")
                         .withNamespace("here")
-                        .withKubeVersion(KUBERNETES)
-                        .call());
+                        .withKubeVersion(KUBERNETES);
+        values.forEach(command::set);
+        return parse(command.call());
     }
 
     /** The notes that Helm prints after an installation. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pods that run the command line: mirrors and backups. */
+/** The pods that run the command line: mirrors, backups and the set-up. */
 class CommandPodsTest {
 
     private static final Map<String, Object> MIRROR =
@@ -27,6 +27,56 @@ class CommandPodsTest {
             all.putAll(each);
         }
         return Chart.set(all);
+    }
+
+    @Test
+    void aJobAppliesTheSetupFileAfterEachRelease(@TempDir Path copy) throws IOException {
+        assertThat(Chart.byDefault().names()).noneMatch(name -> name.contains("setup"));
+        String file = "topics:\n  - name: ${TEAM}-orders\n";
+
+        Chart chart =
+                Chart.hooks(
+                        copy,
+                        Map.of(
+                                "setup.file",
+                                file,
+                                "setup.prune[0]",
+                                "pay-",
+                                "setup.secretName",
+                                "hooks",
+                                "networkPolicy.enabled",
+                                true));
+
+        Manifest job = chart.get("Job", "t-setup");
+        assertThat(chart.get("ConfigMap", "t-setup").text("data", "taffrail.yaml")).isEqualTo(file);
+        assertThat(job.text("metadata", "annotations", "hook"))
+                .isEqualTo("post-install,post-upgrade");
+        assertThat(job.container("args").toString())
+                .matches(
+                        "\\[apply, /etc/taffrail/setup/taffrail.yaml, --http, http://t-gateway\\..*:8080, --prune=pay-]");
+        assertThat(job.container("envFrom", 0, "secretRef", "name")).isEqualTo("hooks");
+        assertThat(chart.get("NetworkPolicy", "t-gateway").text("spec", "ingress"))
+                .contains("component=setup");
+    }
+
+    @Test
+    void theSetupJobTrustsTheGatewaysAndAuthenticates(@TempDir Path copy) throws IOException {
+        Map<String, Object> setup =
+                new HashMap<>(Map.of("setup.file", "topics:", "tls.enabled", true));
+        Manifest encrypted = Chart.hooks(copy, setup).get("Job", "t-setup");
+        assertThat((String) encrypted.container("args", 3)).startsWith("https://");
+        assertThat(encrypted.env("TAFFRAIL_SECURITY_TRUSTEDCAFILE"))
+                .isEqualTo("/etc/taffrail/tls/ca.crt");
+        assertThat(encrypted.container("volumeMounts", "authority", "mountPath"))
+                .isEqualTo("/etc/taffrail/tls");
+
+        assertThatThrownBy(() -> with(setup, SECURED))
+                .hasMessageContaining("setup.userSecretName is empty");
+        setup.putAll(SECURED);
+        setup.put("setup.userSecretName", "ours");
+        Manifest secured = Chart.hooks(copy, setup).get("Job", "t-setup");
+        assertThat(secured.container("env", "SETUP_PASSWORD", "valueFrom", "secretKeyRef", "name"))
+                .isEqualTo("ours");
     }
 
     @Test

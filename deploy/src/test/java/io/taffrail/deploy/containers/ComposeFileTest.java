@@ -45,11 +45,14 @@ class ComposeFileTest {
                         "gateway-2",
                         "grafana",
                         "mirror",
-                        "prometheus");
+                        "prometheus",
+                        "setup");
         services.forEach((name, service) -> {
             boolean isWatching = name.equals("grafana") || name.equals("prometheus");
             List<String> requested =
-                    List.of("connect", "backup", "mirror").contains(name) ? List.of(name) : null;
+                    List.of("connect", "backup", "mirror", "setup").contains(name)
+                            ? List.of(name)
+                            : null;
             assertThat(service.get("profiles"))
                     .as(name)
                     .isEqualTo(isWatching ? List.of("observability") : requested);

@@ -76,7 +76,7 @@ class RenderedComposeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"none", "connect", "observability", "backup", "mirror", "*"})
+    @ValueSource(strings = {"none", "connect", "observability", "backup", "mirror", "setup", "*"})
     void aSecuredClusterPublishesOnlyPortsThatRequireAuthentication(String profile)
             throws Exception {
         for (String address : List.of("", "0.0.0.0")) {

@@ -31,6 +31,9 @@ public final class EmbeddedCluster implements AutoCloseable {
             for (String topic : options.topics()) {
                 cluster.createTopic(topic, options.partitions());
             }
+            if (!options.setup().isEmpty()) {
+                cluster.apply(Path.of(options.setup()), options.variables());
+            }
         } catch (Exception e) {
             cluster.close();
             throw e;
@@ -70,6 +73,20 @@ public final class EmbeddedCluster implements AutoCloseable {
     public void createTopic(String topic, int partitions) {
         try {
             new TopicRequest(topic, partitions).send(httpUrl());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the embedded cluster is not responding", e);
+        }
+    }
+
+    /**
+     * Applies a set-up file, as {@code taffrail apply} does.
+     *
+     * @param variables they take precedence over the environment's
+     * @throws IllegalStateException if it is not applied, with the line of each error
+     */
+    public void apply(Path file, Map<String, String> variables) {
+        try {
+            process.apply(dataDirectory, file, variables);
         } catch (IOException e) {
             throw new UncheckedIOException("the embedded cluster is not responding", e);
         }

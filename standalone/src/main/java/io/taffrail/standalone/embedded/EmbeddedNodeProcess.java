@@ -131,6 +131,20 @@ final class EmbeddedNodeProcess {
         return response;
     }
 
+    /**
+     * @throws IllegalStateException if the file is not applied, with the reason
+     */
+    void apply(String dataDirectory, Path file, Map<String, String> variables) throws IOException {
+        List<String> request =
+                new ArrayList<>(List.of("apply", dataDirectory, file.toAbsolutePath().toString()));
+        System.getenv().forEach((name, value) -> request.add(name + "=" + value));
+        variables.forEach((name, value) -> request.add(name + "=" + value));
+        List<String> rejection = request(request);
+        if (!rejection.isEmpty()) {
+            throw new IllegalStateException(rejection.get(0));
+        }
+    }
+
     /** Stops a node and deletes its data. */
     void stop(String dataDirectory) throws IOException {
         List<String> rejection = request(List.of("stop", dataDirectory));

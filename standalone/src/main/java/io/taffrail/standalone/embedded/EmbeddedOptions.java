@@ -20,7 +20,9 @@ record EmbeddedOptions(
         String bootstrapServersProperty,
         String httpUrlProperty,
         int kafkaPort,
-        int httpPort) {
+        int httpPort,
+        String setup,
+        Map<String, String> variables) {
 
     private static final String PARTITIONS = "num.partitions";
     private static final int PORT_MAX = 65_535;
@@ -31,6 +33,7 @@ record EmbeddedOptions(
     EmbeddedOptions {
         topics = List.copyOf(topics);
         brokerProperties = Map.copyOf(brokerProperties);
+        variables = Map.copyOf(variables);
         requirePort("kafkaPort", kafkaPort);
         requirePort("httpPort", httpPort);
         if (partitions < 1) {
@@ -66,20 +69,22 @@ record EmbeddedOptions(
         return new EmbeddedOptions(
                 Arrays.asList(annotation.topics()),
                 annotation.partitions(),
-                properties(annotation.brokerProperties()),
+                properties("brokerProperties", annotation.brokerProperties()),
                 annotation.bootstrapServersProperty(),
                 annotation.httpUrlProperty(),
                 annotation.kafkaPort(),
-                annotation.httpPort());
+                annotation.httpPort(),
+                annotation.apply(),
+                properties("variables", annotation.variables()));
     }
 
-    private static Map<String, String> properties(String[] lines) {
+    private static Map<String, String> properties(String attribute, String[] lines) {
         Map<String, String> properties = new LinkedHashMap<>();
         for (String line : lines) {
             int equals = line.indexOf('=');
             if (equals < 1) {
                 throw new IllegalArgumentException(
-                        "brokerProperties contains '" + line + "': use name=value");
+                        attribute + " contains '" + line + "': use name=value");
             }
             properties.put(line.substring(0, equals).strip(), line.substring(equals + 1).strip());
         }
@@ -107,7 +112,9 @@ record EmbeddedOptions(
                 bootstrapServersProperty,
                 httpUrlProperty,
                 kafkaPort,
-                httpPort);
+                httpPort,
+                setup,
+                variables);
     }
 
     EmbeddedOptions withPartitions(int count) {
@@ -118,7 +125,9 @@ record EmbeddedOptions(
                 bootstrapServersProperty,
                 httpUrlProperty,
                 kafkaPort,
-                httpPort);
+                httpPort,
+                setup,
+                variables);
     }
 
     EmbeddedOptions withBrokerProperty(String name, String value) {
@@ -131,6 +140,21 @@ record EmbeddedOptions(
                 bootstrapServersProperty,
                 httpUrlProperty,
                 kafkaPort,
-                httpPort);
+                httpPort,
+                setup,
+                variables);
+    }
+
+    EmbeddedOptions withSetup(String file, Map<String, String> values) {
+        return new EmbeddedOptions(
+                topics,
+                partitions,
+                brokerProperties,
+                bootstrapServersProperty,
+                httpUrlProperty,
+                kafkaPort,
+                httpPort,
+                file,
+                values);
     }
 }

@@ -24,6 +24,15 @@ public @interface EmbeddedTaffrail {
     /** The topics to create before the first test. */
     String[] topics() default {};
 
+    /**
+     * A set-up file to apply before the first test, relative to the working directory; empty for
+     * none.
+     */
+    String apply() default "";
+
+    /** Variables for that file, each as {@code NAME=value}, in addition to the environment's. */
+    String[] variables() default {};
+
     /** The number of partitions of these topics, and of automatically created topics. */
     int partitions() default 2;
 

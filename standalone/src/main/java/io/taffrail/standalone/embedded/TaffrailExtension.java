@@ -1,5 +1,6 @@
 package io.taffrail.standalone.embedded;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -55,6 +56,11 @@ public final class TaffrailExtension
     /** Adds a setting; see {@link EmbeddedTaffrail#brokerProperties}. */
     public TaffrailExtension withBrokerProperty(String name, String value) {
         return new TaffrailExtension(chosen().withBrokerProperty(name, value));
+    }
+
+    /** See {@link EmbeddedTaffrail#apply} and {@link EmbeddedTaffrail#variables}. */
+    public TaffrailExtension withApply(String file, Map<String, String> variables) {
+        return new TaffrailExtension(chosen().withSetup(file, variables));
     }
 
     private EmbeddedOptions chosen() {

@@ -106,7 +106,7 @@ class RegisteredClusterTest {
     }
 
     private static EmbeddedOptions atPort(int http) {
-        return new EmbeddedOptions(List.of(), 1, Map.of(), "", "", 0, http);
+        return new EmbeddedOptions(List.of(), 1, Map.of(), "", "", 0, http, "", Map.of());
     }
 
     private static String get(EmbeddedCluster cluster, String path) throws Exception {

@@ -61,7 +61,7 @@ class DestructiveOperationsTest {
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
-                    ".* (list|describe|get|check|infer|plugins|export)|topic create|connector (install|verify)|backup (create|verify)|restore|mirror (run|status|verify)|queue redrive|(queue|webhook) (record|resend)|loss dismiss|webhook (target )?(test|attempts|skip)|webhook target resume|inbound results|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
+                    ".* (list|describe|get|check|infer|plugins|export)|topic create|connector (install|verify)|backup (create|verify)|restore|mirror (run|status|verify)|queue redrive|(queue|webhook) (record|resend)|loss dismiss|webhook (target )?(test|attempts|skip)|webhook target resume|inbound results|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|export|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
 
     /** They need several nodes. The gateway's MultiNodePlansTest runs them. */
     private static final Set<String> MULTI_NODE_ROUTES =
@@ -170,6 +170,8 @@ class DestructiveOperationsTest {
         rows().filter(row -> !row.isRoute()).forEach(row -> covered.add(row.operation()));
         // It changes a backup target instead of the cluster. BackupTest runs it.
         covered.add("backup delete");
+        // Its dry run has its own exit status. SetupTest runs it.
+        covered.add("apply");
         // It needs two clusters. MirrorTest runs it.
         covered.add("mirror promote");
         // It would stop the other rows. StandbyGuideTest runs it.

@@ -11,6 +11,7 @@ import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.inbound.InboundConfig;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.rest.peer.PeerClient;
+import io.taffrail.gateway.rest.queue.PlannedTopic;
 import io.taffrail.gateway.rest.queue.QueueEndpoint;
 import io.taffrail.gateway.rest.webhook.SecretRotation;
 import io.taffrail.gateway.rest.write.WriteTarget;
@@ -128,11 +129,13 @@ public final class InboundAdministration {
         TopicDirectory topics = services.pipeline().topics();
         var topic =
                 new WriteTarget(
-                                topics,
-                                id.topic(),
-                                call.caller(),
-                                () -> orProblem(topics.findOrCreate(id.topic(), call.caller())))
-                        .checked();
+                        topics,
+                        id.topic(),
+                        call.caller(),
+                        () -> orProblem(topics.findOrCreate(id.topic(), call.caller())));
+        if (!PlannedTopic.isAssumed(call)) {
+            var _ = topic.checked();
+        }
         InboundConfig config = InboundConfig.parse(change.settings());
         var defaults = new SenderDefaults(services);
         List<SenderDefaults.Raise> raises =

@@ -72,7 +72,9 @@ public record KeepUnread(
                                     .formatted(group)));
         }
         orProblem(MirrorConfigs.writeRejection(services.metadata().image(), topic));
-        var _ = orProblem(alter(true));
+        if (!PlannedTopic.isAssumed(call)) {
+            var _ = orProblem(alter(true));
+        }
     }
 
     /** The plan with this change. */

@@ -170,7 +170,11 @@ public final class QueueAdministration {
 
     void put(HttpCall call, String topic, String group, Put put) throws IOException {
         List<ConfigChange> requested = put.configs;
-        TopicImage found = authorize(call, topic, Operation.READ);
+        call.require(Operation.READ, ResourceKind.TOPIC, topic);
+        TopicImage found =
+                PlannedTopic.isAssumed(call)
+                        ? orProblem(services.metadata().known()).topic(topic)
+                        : orProblem(services.metadata().topic(topic));
         WorkQueue queue = queue(call, topic, group);
         var creation = new QueueCreation(services, call.caller().now().caller());
         if (!requested.isEmpty()) {
@@ -212,10 +216,14 @@ public final class QueueAdministration {
         PlanRequest.of(call.request())
                 .confirm(
                         () -> {
-                            boolean exists = orProblem(queue.exists().join());
+                            boolean exists = found != null && orProblem(queue.exists().join());
                             Plan plan =
                                     keeping.addTo(
-                                            plan(found, group, exists, withDefaults.get(), before));
+                                            plan(
+                                                    target(topic, found, group),
+                                                    exists,
+                                                    withDefaults.get(),
+                                                    before));
                             return plan.withEffects(() ->
                                     Stream.concat(plan.effects().get().stream(), filtering.stream())
                                             .toList());
@@ -315,13 +323,12 @@ public final class QueueAdministration {
     }
 
     private static Plan plan(
-            TopicImage topic,
-            String group,
+            Map<String, @Nullable Object> queue,
             boolean exists,
             List<ConfigChange> changes,
             Map<String, String> before) {
         List<Map<String, @Nullable Object>> targets = new ArrayList<>();
-        targets.add(target(topic, group));
+        targets.add(queue);
         targets.getFirst().put("exists", exists);
         for (ConfigChange each : changes) {
             targets.add(
@@ -337,8 +344,18 @@ public final class QueueAdministration {
     }
 
     private static Map<String, @Nullable Object> target(TopicImage topic, String group) {
+        return target(topic.name(), topic, group);
+    }
+
+    private static Map<String, @Nullable Object> target(
+            String name, @Nullable TopicImage topic, String group) {
         return Plan.target(
-                "topic_name", topic.name(), "topic_id", topic.id().toString(), "group", group);
+                "topic_name",
+                name,
+                "topic_id",
+                topic == null ? null : topic.id().toString(),
+                "group",
+                group);
     }
 
     void delete(HttpCall call, String topic, String group) {

@@ -17,6 +17,7 @@ import io.taffrail.gateway.queue.DeadLetterCopies;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.queue.KeepUnread;
+import io.taffrail.gateway.rest.queue.PlannedTopic;
 import io.taffrail.gateway.rest.queue.QueueAdministration;
 import io.taffrail.gateway.rest.queue.QueueEndpoint;
 import io.taffrail.gateway.webhook.OwnHeaders;
@@ -146,7 +147,9 @@ public final class WebhookEndpoint {
 
     private void put(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
         authorize(call, id, Operation.READ);
-        var _ = orProblem(services.metadata().topic(id.topic()));
+        if (!PlannedTopic.isAssumed(call)) {
+            var _ = orProblem(services.metadata().topic(id.topic()));
+        }
         QueueAdministration.requireNotMirrored(services.metadata().image(), id.topic(), id.group());
         Webhook before = calls.find(id);
         WebhookRequest.Valid put =

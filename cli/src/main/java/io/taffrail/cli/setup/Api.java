@@ -1,0 +1,117 @@
+package io.taffrail.cli.setup;
+
+import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.plan.Effect;
+import java.net.http.HttpClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The requests of one run to a gateway, over one connection. All of them can be repeated. A path
+ * without a leading slash is below the cluster's.
+ */
+final class Api implements AutoCloseable {
+
+    private static final int UNAUTHENTICATED = 401;
+
+    /** A new cluster returns this until its coordinators and its registry have loaded. */
+    private static final int UNAVAILABLE = 503;
+
+    private static final int ATTEMPTS_MAX = 120;
+    private static final long RETRY_MS = 250;
+
+    private final GatewayClient gateway;
+    private final HttpClient client = GatewayClient.newClient();
+
+    Api(GatewayClient gateway) {
+        this.gateway = gateway;
+    }
+
+    /**
+     * @throws Rejection if the gateway rejects this request
+     * @throws CommandFailure if other requests would fail too
+     */
+    JsonNode send(String method, String path, @Nullable Object body) throws InterruptedException {
+        String full = path.startsWith("/") ? path : "/v3/clusters/local/" + path;
+        // The latch is never counted down: each wait ends with its timeout or an interrupt.
+        var never = new CountDownLatch(1);
+        GatewayClient.Response response = gateway.call(client, method, full, body);
+        for (int attempts = 1;
+                response.status() == UNAVAILABLE
+                        && attempts < ATTEMPTS_MAX
+                        && !never.await(RETRY_MS, TimeUnit.MILLISECONDS);
+                attempts++) {
+            response = gateway.call(client, method, full, body);
+        }
+        if (response.reason() instanceof String reason) {
+            throw response.status() == UNAUTHENTICATED
+                            || response.status() == UNAVAILABLE
+                            || response.status() < Rejection.INVALID
+                    ? new CommandFailure(reason)
+                    : new Rejection(
+                            response.status(), response.body().path("error_code").asInt(0), reason);
+        }
+        return response.body();
+    }
+
+    JsonNode get(String path) throws InterruptedException {
+        return send("GET", path, null);
+    }
+
+    List<JsonNode> list(String path, String field) throws InterruptedException {
+        return get(path).path(field).valueStream().toList();
+    }
+
+    /** Empty if the resource does not exist. */
+    Optional<JsonNode> find(String method, String path, @Nullable Object body)
+            throws InterruptedException {
+        try {
+            return Optional.of(send(method, path, body));
+        } catch (Rejection e) {
+            if (e.status() != Rejection.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    JsonNode dryRun(String method, String path, @Nullable Object body) throws InterruptedException {
+        return send(method, path + (path.contains("?") ? "&" : "?") + "dry_run=true", body);
+    }
+
+    /** For the requests that have no dry run. */
+    void requireAlterOnCluster() throws InterruptedException {
+        if (list("/v3/clusters/local?include_authorized_operations=true", "authorized_operations")
+                .stream()
+                .noneMatch(each -> each.asString().equals("ALTER"))) {
+            throw new Rejection(
+                    Rejection.FORBIDDEN,
+                    0,
+                    "The user is not authorized to ALTER the cluster. Add an ACL with `taffrail acl add`.");
+        }
+    }
+
+    static List<Effect> effects(JsonNode plan) {
+        return plan.path("effects")
+                .valueStream()
+                .map(each ->
+                        new Effect(each.path("text").asString(), each.path("is_loss").asBoolean()))
+                .toList();
+    }
+
+    /** Encodes the names, and puts them in place of each {@code %s}. */
+    @SuppressWarnings("AnnotateFormatMethod")
+    static String path(String template, String... names) {
+        return template.formatted(List.of(names).stream().map(GatewayClient::encoded).toArray());
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}
