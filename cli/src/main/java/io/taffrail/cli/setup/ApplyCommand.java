@@ -62,11 +62,14 @@ public final class ApplyCommand implements Callable<Integer> {
             List<Step> steps = planning.steps();
             List<Change> changes = steps.stream().flatMap(step -> step.changes().stream()).toList();
             var report = new ApplyReport(output, planned);
-            boolean needsConfirmation = changes.stream().anyMatch(Change::needsConfirmation);
-            if (needsConfirmation && planned.isInteractive()) {
-                changes.forEach(ApplyReport::preview);
-            }
-            boolean isApplied = planned.confirm(plan(steps), needsConfirmation);
+            Plan plan =
+                    plan(steps)
+                            .withEffects(() ->
+                                    planned.isInteractive()
+                                            ? ApplyReport.preview(changes)
+                                            : List.of());
+            boolean isApplied =
+                    planned.confirm(plan, changes.stream().anyMatch(Change::needsConfirmation));
             for (Step step : steps) {
                 if (isApplied) {
                     run(step, problems);

@@ -17,9 +17,12 @@ record ApplyReport(Output output, DryRunOptions planned) {
         System.err.println(Output.printable(text));
     }
 
-    /** Precedes the prompt. */
-    static void preview(Change change) {
-        System.err.println(text(change, true));
+    /** The lines that precede the prompt. */
+    static List<Effect> preview(List<Change> changes) {
+        return changes.stream()
+                .flatMap(each -> text(each, true).lines())
+                .map(Effect::note)
+                .toList();
     }
 
     void print(Change change) {
