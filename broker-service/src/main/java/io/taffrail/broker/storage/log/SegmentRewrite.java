@@ -161,19 +161,20 @@ public final class SegmentRewrite {
             return true;
         }
         leaveGap(first);
-        target.add(withoutErased(batch));
+        ByteBuffer left = erased(batch);
+        target.add(left == null ? batch : left);
         nextOffset = next;
         return true;
     }
 
-    /** The other replica may not have erased its own copy yet. */
-    private ByteBuffer withoutErased(ByteBuffer batch) throws IOException {
+    /** What remains of a batch that the other replica has yet to erase; null for any other. */
+    private @Nullable ByteBuffer erased(ByteBuffer batch) throws IOException {
         try (BatchEraser eraser = state.erasures.eraser(header.baseOffset())) {
             if (eraser != null && eraser.erase(batch, 0) instanceof ByteBuffer left) {
                 state.noteCompaction(new BatchHeader().wrap(left, 0));
                 return left;
             }
-            return batch;
+            return null;
         } catch (CorruptBatchException e) {
             throw new IOException("cannot erase records from a copied batch: " + e.getMessage(), e);
         }

@@ -50,6 +50,9 @@ public final class RetiredSegments {
 
     public void deleteDue(long delayMsMax, long nowMs) {
         FreeSpace space = disk.volume().space();
+        // A clock that is set back must not keep deleted records on the disk.
+        retired.replaceAll(each ->
+                each.sinceMs <= nowMs ? each : new Retired(each.segment, each.delayMs, nowMs));
         for (var all = retired.iterator(); all.hasNext(); ) {
             Retired each = all.next();
             long ageMs = space.isLow() ? Long.MAX_VALUE : nowMs - each.sinceMs;

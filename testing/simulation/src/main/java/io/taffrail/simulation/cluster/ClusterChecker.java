@@ -133,6 +133,11 @@ public final class ClusterChecker {
                 checkMetadata(now);
                 if (before != null) {
                     markChange(before, now);
+                    for (int id : before.replicas()) {
+                        if (!now.hasReplica(id) && id < replicas.length) {
+                            replicas[id][p].onUnassigned();
+                        }
+                    }
                 }
             }
         }

@@ -10,6 +10,7 @@ final class SeenReplica {
     private @Nullable Partition partition;
     private @Nullable PartitionView seen;
     private int incarnation;
+    private boolean mayBeReplaced;
     private long durableEnd;
     private long comparedUpTo;
     private long previousEnd;
@@ -46,6 +47,11 @@ final class SeenReplica {
         seen = null;
     }
 
+    /** The broker can delete the replica, and create another. */
+    void onUnassigned() {
+        mayBeReplaced = true;
+    }
+
     void onWipe() {
         durableEnd = 0;
         comparedUpTo = 0;
@@ -60,6 +66,9 @@ final class SeenReplica {
         }
         if (partition == null) {
             partition = find.get();
+        } else if (mayBeReplaced && find.get() != partition) {
+            onExit();
+            onWipe();
         }
         return partition == null ? null : partition.view();
     }

@@ -27,6 +27,11 @@ final class VisibleRecords {
         return size;
     }
 
+    /** The latest epoch whose leader has been seen, or -1. */
+    int lastLeaderEpoch() {
+        return leaders.keySet().stream().max(Integer::compare).orElse(-1);
+    }
+
     long value(long offset) {
         return values[(int) offset];
     }
