@@ -88,7 +88,8 @@ public final class TopicRemains {
                     }
                     directory.volume().syncDirectory(path);
                 }
-            } else if (name.contains(topicId.toString())) {
+            } else if (name.contains(topicId.toString())
+                    && !directory.volume().list(directory.path().resolve(name)).isEmpty()) {
                 return true;
             }
         }

@@ -270,6 +270,37 @@ class RecordErasureTest {
     }
 
     @Test
+    void aRepairBringsNothingBack() throws IOException {
+        LogFixture peer = open("a", LogConfig.DEFAULT);
+        put(peer.log, "a=1", "gone=secret");
+        LogFixture fixture = open("b", LogConfig.DEFAULT);
+        copy(peer, fixture);
+        Compactions compactions = fixture.log.compactions();
+        RewritePlan plan =
+                compactions.planRewrite(new Inspection(0, 0, 0, Inspection.Finding.DAMAGE), true);
+        assertThat(plan.search(10)).isTrue();
+        assertThat(compactions.toRewrite(plan)).isEmpty();
+        fixture.sync();
+        SegmentRewrite earlier = rewrite(compactions, plan, peer);
+
+        request(fixture, "gone");
+
+        assertThat(compactions.swapIn(plan, List.of(earlier), NOW_MS)).isFalse();
+        earlier.drop();
+        assertThat(compactions.swapIn(plan, List.of(rewrite(compactions, plan, peer)), NOW_MS))
+                .isTrue();
+        assertThat(records(fixture.log)).containsExactly("a=1");
+    }
+
+    private static SegmentRewrite rewrite(
+            Compactions compactions, RewritePlan plan, LogFixture peer) throws IOException {
+        SegmentRewrite rewrite = compactions.rewrite(compactions.toRewrite(plan).getFirst());
+        assertThat(rewrite.add(KeyedLogs.fetch(peer.log, 0))).isTrue();
+        rewrite.finish();
+        return rewrite;
+    }
+
+    @Test
     void aReplicaThatWasAwayWithholdsOnlyTheOffsetsOfTheErasure() throws IOException {
         LogFixture fixture = open("a", LogConfig.DEFAULT);
         put(fixture.log, "gone=secret", "a=1");

@@ -44,7 +44,6 @@ class ErasureSimulationTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "a follower stores erased records, broker.storage.log.LogErasures, eraser, NOTHING",
-        "a repair copies erased records, broker.storage.log.SegmentRewrite, erased, NOTHING",
         "a replica that was away serves erased records, broker.storage.read.Erased, withheldEndOffset, NOTHING",
         "an erasure leaves the journal alone, broker.storage.journal.Journal, isErasedBefore, TRUE",
         "an erasure leaves retired segments, broker.logdirs.TopicRemains, hasDeletedFiles, NOTHING",
@@ -54,6 +53,6 @@ class ErasureSimulationTest {
     void aPlantedBugIsFound(String what, String className, String methodName, Behaviour behaviour)
             throws Exception {
         BugHunt.in(ErasureSimulation.class, new MutantLoader(className, methodName, behaviour))
-                .mustFind(what, 3_000);
+                .mustFind(what, 100);
     }
 }

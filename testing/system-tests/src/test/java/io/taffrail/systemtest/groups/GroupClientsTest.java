@@ -1,9 +1,19 @@
 package io.taffrail.systemtest.groups;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.taffrail.systemtest.NodeProcess;
+import io.taffrail.systemtest.TaffrailCommand;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +50,57 @@ class GroupClientsTest {
     static void stop() {
         admin.close();
         node.close();
+    }
+
+    /** The log begins and ends with empty batches, and has one inside a transaction. */
+    @ParameterizedTest
+    @EnumSource(
+            names = {"JAVA_CLASSIC", "KCAT", "CURRENT_CONFLUENT_CONSUMER", "KAFKA_GO", "KAFKAJS"})
+    void readsAcrossErasedOffsets(GroupClient client) throws Exception {
+        String topic = "erased-" + client;
+        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+        Map<String, Object> settings = Map.of("bootstrap.servers", node.bootstrapServers());
+        try (var plain =
+                        new KafkaProducer<>(
+                                settings, new StringSerializer(), new StringSerializer());
+                var transactional =
+                        new KafkaProducer<>(
+                                Map.of(
+                                        "bootstrap.servers",
+                                        node.bootstrapServers(),
+                                        "transactional.id",
+                                        topic,
+                                        "compression.type",
+                                        "gzip"),
+                                new StringSerializer(),
+                                new StringSerializer());
+                var member = client.start(node.bootstrapServers())) {
+            plain.send(new ProducerRecord<>(topic, "gone", "-1")).get();
+            transactional.initTransactions();
+            transactional.beginTransaction();
+            transactional.send(new ProducerRecord<>(topic, "gone", "-2")).get();
+            var _ = transactional.send(new ProducerRecord<>(topic, "kept", "0"));
+            var _ = transactional.send(new ProducerRecord<>(topic, "gone", "-3"));
+            transactional.commitTransaction();
+            plain.send(new ProducerRecord<>(topic, "kept", "1")).get();
+            plain.send(new ProducerRecord<>(topic, "gone", "-4")).get();
+            assertThat(
+                            TaffrailCommand.run(
+                                            "erase", "--key=gone", topic, "--http", node.httpUrl())
+                                    .output())
+                    .contains("is complete");
+
+            member.consume(topic, topic);
+            await().atMost(Duration.ofMinutes(1)).until(() -> member.hasAll(0, 2));
+            plain.send(new ProducerRecord<>(topic, "gone", "2")).get();
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> member.hasAll(0, 3));
+            assertThat(member.records())
+                    .as(member.diagnostics())
+                    .extracting(GroupProgram.Received::value)
+                    .containsExactly(0, 1, 2);
+            assertThat(member.records().getLast().offset()).isEqualTo(7);
+        }
     }
 
     @ParameterizedTest
