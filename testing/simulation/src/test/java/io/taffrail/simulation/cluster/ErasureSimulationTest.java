@@ -6,7 +6,6 @@ import io.taffrail.simulation.BugHunt;
 import io.taffrail.simulation.MutantLoader;
 import io.taffrail.simulation.MutantLoader.Behaviour;
 import io.taffrail.simulation.Seeds;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
