@@ -34,7 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -60,7 +60,9 @@ final class MetadataHistory {
             List<Description> descriptions =
                     event instanceof MetadataEvent.ErasureEvent erasure
                             ? ErasureHistory.describe(erasure, image)
-                            : Stream.ofNullable(describe(event, image)).toList();
+                            : describe(event, image) instanceof Description one
+                                    ? List.of(one)
+                                    : List.of();
             image = image.evolve(event, entry.index());
             for (Description description : descriptions) {
                 history.add(
