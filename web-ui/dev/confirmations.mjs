@@ -336,6 +336,20 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
       announces: { healthy: /deletes 1 record/ },
       result: async (name) => (await topicState(name))[1][0][2] === "1",
     },
+    "Erase keys": {
+      ...ofTopic,
+      create: (name) => createTopic(name).then(() => api("POST", `/topics/${name}/records?key=k`, 1)),
+      open: async () => {
+        await chooseFromMenu(page, "Actions", "Erase keys");
+        await dialog.getByLabel(/^Keys/).fill("k");
+        await dialog.getByRole("button", { name: "Count records" }).click();
+      },
+      state: (name) =>
+        read(`${CLUSTER}/erasures`, ({ data }) => data.filter((each) => each.topic_names.includes(name)).length),
+      change: recreate,
+      isChangeElsewhere: true,
+      announces: { healthy: /erases from topic \S+: 1 record/ },
+    },
     "Topic setting": {
       ...ofTopic,
       path: (name) => `/topics/${name}/config`,

@@ -25,6 +25,7 @@ export const DESTRUCTIVE = {
   dismiss: ["Dismiss dead letters"],
   drainBroker: ["Drain broker"],
   electPreferred: ["Rebalance leaders"],
+  eraseKeys: ["Erase keys"],
   importTopics: ["Import topics"],
   putTarget: ["Create target", "Change target"],
   reassign: ["Reassign partitions", "Cancel reassignment"],

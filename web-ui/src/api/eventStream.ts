@@ -19,7 +19,12 @@ export async function readEvents(
     prefix + path,
     body === undefined
       ? { headers, signal }
-      : { method: "POST", headers: { ...headers, "Content-Type": "application/json" }, body: JSON.stringify(body), signal },
+      : {
+          method: "POST",
+          headers: { ...headers, "Content-Type": "application/json" },
+          body: JSON.stringify(body),
+          signal,
+        },
   );
   if (!response.ok || response.body === null) throw new Refused(await problemOf(response));
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();

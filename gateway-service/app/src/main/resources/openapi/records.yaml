@@ -181,7 +181,7 @@ paths:
     delete:
       tags: [records]
       summary: Append a tombstone
-      description: Appends a record with a key and no value.
+      description: Appends a record with a key and no value. It removes records only from a compacted topic; for others, use an erasure.
       parameters:
       - {name: partition, in: query, description: The target partition., schema: {type: string}}
       - {name: key, in: query, description: The key to delete., schema: {type: string}}
@@ -674,6 +674,7 @@ components:
         partition: {type: integer, format: int32}
         offset: {type: integer, format: int64}
         timestamp: {type: string, format: date-time}
+        warning: {type: string, description: 'For a tombstone in a topic that is not compacted, where it removes no record.'}
     ScheduledRecord:
       type: object
       description: A record that is delivered later.

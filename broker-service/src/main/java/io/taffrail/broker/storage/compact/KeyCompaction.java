@@ -4,7 +4,6 @@ import io.taffrail.broker.storage.compact.KeptRecords.Tombstones;
 import io.taffrail.broker.storage.compact.SegmentGroups.Group;
 import io.taffrail.broker.storage.read.AbortedBatches;
 import io.taffrail.broker.storage.segment.SegmentBatches;
-import io.taffrail.gateway.search.Search;
 import io.taffrail.kernel.fault.Invariant;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;

@@ -4,7 +4,6 @@ import io.taffrail.broker.storage.compact.SegmentGroups.Group;
 import io.taffrail.broker.storage.segment.AbortedIndex;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.segment.SegmentBatches;
-import io.taffrail.gateway.search.Search;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

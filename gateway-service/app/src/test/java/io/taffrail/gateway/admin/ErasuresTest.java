@@ -1,9 +1,12 @@
 package io.taffrail.gateway.admin;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -232,6 +235,33 @@ class ErasuresTest {
         assertThat(events)
                 .startsWith("event: progress\ndata: {\"step\":\"scanning followed\"")
                 .containsPattern("event: result\ndata: .*\"records\":1");
+    }
+
+    @Test
+    void aScanStopsWithoutAnErasureWhenItsClientIsGone() throws Exception {
+        gateway.cluster().addTopic("left", 1);
+        gateway.addSchema("left-id", "\"string\"");
+        write("left", "key=ann", "a1");
+        String body = "{\"keys\":[\"ann\"],\"topic_names\":[\"left\"]}";
+        gateway.cluster().holdOffsets();
+
+        try (var socket = new Socket("localhost", gateway.port())) {
+            socket.getOutputStream()
+                    .write(
+                            "POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
+                                    .formatted(ERASURES, body.length(), body)
+                                    .getBytes(UTF_8));
+            await().atMost(WAIT).until(() -> gateway.cluster().heldOffsetCount() > 0);
+            socket.shutdownOutput();
+            gateway.cluster().releaseOffsets();
+            try {
+                socket.getInputStream().readAllBytes();
+            } catch (SocketException e) {
+                // The gateway may reset the connection instead of closing it.
+            }
+        }
+
+        assertThat(read(ERASURES).toString()).doesNotContain("\"left\"");
     }
 
     @Test

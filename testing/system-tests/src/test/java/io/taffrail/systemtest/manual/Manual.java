@@ -41,6 +41,7 @@ public enum Manual {
             "guides/receive-webhooks.md",
             "guides/keep-unread-records.md",
             "guides/sql.md",
+            "guides/personal-data.md",
             "guides/operations.md",
             "guides/troubleshooting.md"),
     SCHEMAS("guides/schemas.md"),

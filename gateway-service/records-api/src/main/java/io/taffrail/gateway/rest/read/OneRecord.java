@@ -166,7 +166,7 @@ final class OneRecord {
                 + of
                 + range
                 + (isGap
-                        ? ", and this one was compacted, is a transaction marker, belongs to an open or aborted"
+                        ? ", and this one was compacted or erased, is a transaction marker, belongs to an open or aborted"
                                 + " transaction, or follows an open one"
                         : "");
     }
