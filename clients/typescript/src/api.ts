@@ -19,6 +19,8 @@ export type AppendedRecord = {
   partition: number;
   offset?: number | bigint;
   timestamp: string;
+  /** For a tombstone in a topic that is not compacted, where it removes no record. */
+  warning?: string;
 };
 
 /** A change of a group member's partitions. */
