@@ -24,6 +24,8 @@ page.setDefaultTimeout(WAIT_MS);
 const dialog = page.getByRole("dialog");
 const errors = [];
 const writes = [];
+// Navigation prompts before it discards what was typed in a dialog.
+page.on("dialog", (prompt) => void prompt.accept());
 page.on("pageerror", (error) => errors.push(error.message));
 page.on(
   "request",

@@ -35,6 +35,12 @@ describe("a time that is typed", () => {
     (typed) => expect(readTime(typed, NOW_MS)).toBeNull(),
   );
 
+  it("does not end a range before its start", () => {
+    expect(readTime("19:00", NOW_MS, true, local(2026, 12, 23, 9))).toBe(local(2026, 12, 23, 19));
+    expect(readTime("19:00", NOW_MS, true)).toBe(local(2026, 12, 23, 19));
+    expect(readTime("21:04", NOW_MS, true, local(2026, 12, 22, 20))).toBe(local(2026, 12, 22, 21, 4));
+  });
+
   it("includes a day that a range ends with", () => {
     expect(readTime("2026-12-23", NOW_MS, true)).toBe(local(2026, 12, 24));
     expect(readTime("10m", NOW_MS, true)).toBe("10m");

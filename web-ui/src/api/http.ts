@@ -1,3 +1,4 @@
+import { withoutForce } from "./fieldNames";
 import { prefix } from "./gateway";
 import type { Problem } from "./types";
 
@@ -81,7 +82,7 @@ export async function problemOf(response: Response): Promise<Problem> {
   try {
     const body = (await response.json()) as Partial<Problem> & { message?: string; results?: ItemResult[] };
     if (body.results?.some(({ error }) => error !== undefined)) return batchFailure(response.status, body.results);
-    return { ...fallback, ...body, detail: body.detail ?? body.message ?? fallback.detail };
+    return { ...fallback, ...body, detail: withoutForce(body.detail ?? body.message ?? fallback.detail) };
   } catch {
     return fallback;
   }
@@ -124,7 +125,9 @@ export async function sendForText(
     throw new Refused({
       title: "No response",
       status: 0,
-      detail: `${location.host} is not responding. Check that the gateway is running.`,
+      detail:
+        `${location.host} is not responding. Check that the gateway is running.` +
+        (method === "GET" || path.includes("dry_run=true") ? "" : " The request may have been applied."),
       retryable: true,
     });
   }

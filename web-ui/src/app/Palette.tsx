@@ -1,12 +1,13 @@
 import { useQuery } from "@tanstack/react-query";
-import { useNavigate } from "@tanstack/react-router";
+import { useLocation, useNavigate } from "@tanstack/react-router";
 import { Command } from "cmdk";
 import { type ReactNode, useDeferredValue, useEffect, useRef, useState } from "react";
 import { readSubjects, SCHEMAS_KEY } from "../api/schemas";
 import type { GroupRow, Nodes, Paged, Topic } from "../api/types";
 import { failureOf } from "../design/Pending";
 import { useLive } from "../live/useLive";
-import { mayOnCluster, useSession } from "../session/session";
+import { ANONYMOUS, mayOnCluster, useSession } from "../session/session";
+import { BY_PATH, manualLink } from "./manual";
 import { ENTRIES, isOffered } from "./nav";
 import styles from "./Palette.module.css";
 import { chooseTheme, THEMES } from "./theme";
@@ -23,12 +24,13 @@ interface Target {
 /**
  * The command palette, which navigates to pages, topics, schemas, groups and brokers. The server searches the cluster.
  */
-export function Palette({ onClose }: { onClose: () => void }) {
+export function Palette({ onClose, onHelp }: { onClose: () => void; onHelp: () => void }) {
   const [text, setText] = useState("");
   const [chosen, setChosen] = useState("");
   const [isEntered, setEntered] = useState(false);
   const q = useDeferredValue(text.trim());
   const navigate = useNavigate();
+  const path = useLocation().pathname;
   const topics = useLive<Paged<Topic>>("topics", { q, limit: FOUND_MAX, offset: 0 });
   const groups = useLive<Paged<GroupRow>>("groups", { q, limit: FOUND_MAX, offset: 0 });
   const subjects = useQuery({
@@ -73,6 +75,13 @@ export function Palette({ onClose }: { onClose: () => void }) {
         name: `Broker ${broker}`,
         open: () => void navigate({ to: "/brokers/$broker", params: { broker } }),
       })),
+    More: [
+      ...(session.user == null || session.user === ANONYMOUS
+        ? []
+        : [{ name: "Account", open: () => void navigate({ to: "/account" }) }]),
+      { name: "Manual", open: () => location.assign(manualLink(BY_PATH, path)) },
+      { name: "Help and keyboard shortcuts", open: onHelp },
+    ].filter(({ name }) => fits(name)),
     Theme: THEMES.filter((theme) => fits(`theme ${theme}`)).map((theme) => ({
       name: `Theme: ${theme}`,
       open: () => chooseTheme(theme),

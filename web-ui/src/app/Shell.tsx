@@ -131,7 +131,7 @@ export function Shell() {
         </div>
       </main>
       <Suspense fallback={null}>
-        {overlay === "palette" && <Palette onClose={() => setOverlay(null)} />}
+        {overlay === "palette" && <Palette onHelp={() => setOverlay("help")} onClose={() => setOverlay(null)} />}
         {overlay === "help" && <Help onClose={() => setOverlay(null)} />}
       </Suspense>
     </div>

@@ -9,3 +9,6 @@ export function useNow(everyMs: number): number {
   }, [everyMs]);
   return nowMs;
 }
+
+/** The time with which a typed time of day is compared. It is updated sooner than a dialog requests its plan. */
+export const useExactNow = (): number => useNow(200);

@@ -25,7 +25,8 @@ export function useShortcuts({ onPalette, onHelp }: { onPalette: () => void; onH
     const onKey = (event: KeyboardEvent) => {
       if ((event.metaKey || event.ctrlKey) && event.key.toLowerCase() === "k") {
         event.preventDefault();
-        act.current.onPalette();
+        // Navigation from the palette would close an open dialog, with what was typed in it.
+        if (document.querySelector("[role=dialog]") === null) act.current.onPalette();
         return;
       }
       const hasModifier = event.metaKey || event.ctrlKey || event.altKey;

@@ -22,7 +22,7 @@ export const datesQuery = (id: number) => ({
     const schema = await readSchemaById(id, signal);
     return { id, show: languageOf(schema) === "AVRO" ? datesOf(schema.schema) : null };
   },
-  staleTime: Number.POSITIVE_INFINITY,
+  staleTime: "static" as const,
 });
 
 const loaded = (results: UseQueryResult<SchemaDates>[]) => results.flatMap(({ data }) => data ?? []);

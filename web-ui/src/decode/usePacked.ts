@@ -15,7 +15,7 @@ export function usePacked(isNeeded: boolean): PackedReaders | undefined {
       cbor: (await import("./cbor")).readCbor,
     }),
     enabled: isNeeded,
-    staleTime: Number.POSITIVE_INFINITY,
+    staleTime: "static",
   });
   return data;
 }

@@ -64,7 +64,7 @@ export function useReader(
     queryKey: ["reader", topic === GROUPS_TOPIC, key, value],
     queryFn: () => readerOf(topic, key, value),
     enabled: !isPlain,
-    staleTime: Number.POSITIVE_INFINITY,
+    staleTime: "static",
   });
   return plain ?? loaded.data ?? null;
 }

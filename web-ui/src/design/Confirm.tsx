@@ -1,7 +1,8 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { type ReactNode, useEffect, useId, useRef } from "react";
+import { useQuery } from "@tanstack/react-query";
+import { type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { asCurl, carryOut } from "../api/admin";
 import type { Change } from "../api/change";
+import { type FieldNames, withFieldNames } from "../api/fieldNames";
 import { gatewayAddress } from "../api/gateway";
 import { applying, asDryRun, dryRun, type Plan, PLAN_CHANGED, type Planned, targetChanged } from "../api/plan";
 import type { Problem } from "../api/types";
@@ -15,6 +16,10 @@ import { Loading, ProblemNote } from "./Panel";
 import { failureOf } from "./Pending";
 import { Effects } from "./Effects";
 
+/** Why there is no request yet, while the page loads what it needs. */
+export const LOADING = "Loading …";
+export const UNCHANGED = "Nothing is changed.";
+
 /** Given directly, or computed from the plan, which is undefined until the dry run returns. */
 type FromPlan<P, T> = T | ((plan: P | undefined) => T);
 
@@ -23,8 +28,10 @@ type Sender = (change: Change, signal: AbortSignal) => Promise<unknown>;
 interface ConfirmProps<P extends Planned> {
   title: string;
   onClose: () => void;
-  /** The request to send; null while it is incomplete. */
-  change: Change | null;
+  /** The request to send, or what the user must do to complete it, which is displayed beside the disabled button. */
+  change: Change | string;
+  /** The labels of the dialog's fields, for the server's messages. */
+  fieldNames?: FieldNames;
   /** For a dialog that displays its plan: the request that applies it, or null if it changes nothing. */
   apply?: (plan: P) => Change | null;
   /** Why the plan is not what the user chose on the page; null if it is. Text is reported as a changed target. */
@@ -42,29 +49,30 @@ interface ConfirmProps<P extends Planned> {
   wide?: boolean;
   /** The request contains a secret, which does not belong on a command line. */
   isSecret?: boolean;
-  onDone?: (response: unknown) => void;
+  /** Queries are refreshed after it has finished, so it can first leave the page of a deleted resource. */
+  onDone?: (response: unknown) => unknown;
 }
 
 /** The dry run of a request. It is repeated only when the request changes or the user refreshes it. */
 function usePlan<P extends Planned>(change: Change | null, send: Sender | undefined) {
-  const cache = useQueryClient();
+  const [attempt, setAttempt] = useState(0);
   const body = change?.body instanceof File ? [change.body.name, change.body.lastModified] : change?.body;
   const request = JSON.stringify([change?.method, change?.path, body]);
-  const options = {
-    queryKey: ["plan", useId(), request],
+  const isSettled = useSettled(request) === request;
+  const query = useQuery({
+    queryKey: ["plan", useId(), request, attempt],
     queryFn: (context: { signal: AbortSignal }) =>
       send === undefined ? dryRun<P>(change!) : (send(asDryRun(change!), context.signal) as Promise<P>),
-    staleTime: Number.POSITIVE_INFINITY,
+    staleTime: "static",
     gcTime: 0,
     retry: false,
-  };
-  const isSettled = useSettled(request) === request;
-  const query = useQuery({ ...options, enabled: change?.isPlanned === true && isSettled });
+    enabled: change?.isPlanned === true && isSettled,
+  });
   return {
     request,
     plan: query.data,
     problem: failureOf(query),
-    refresh: () => void cache.resetQueries({ queryKey: options.queryKey }),
+    refresh: () => setAttempt(attempt + 1),
   };
 }
 
@@ -76,7 +84,7 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
   const {
     title,
     onClose,
-    change,
+    fieldNames = {},
     apply,
     mismatch,
     send,
@@ -89,6 +97,7 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
     isSecret = false,
     onDone,
   } = props;
+  const change = typeof props.change === "string" ? null : props.change;
   const { request, plan, problem: rejection, refresh } = usePlan<P>(change, send);
   const inFlight = useRef<AbortController | null>(null);
   useEffect(() => () => inFlight.current?.abort(), []);
@@ -104,7 +113,7 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
     const response = await (send === undefined ? carryOut(sent) : send(sent, inFlight.current.signal));
     if (hasLeft()) return;
     onClose();
-    onDone?.(response);
+    await onDone?.(response);
   });
   const { reset, isRunning } = sending;
   useEffect(() => reset(), [request, reset]);
@@ -115,20 +124,39 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
   const isOutdated = rejection !== null || sending.problem?.error_code === PLAN_CHANGED;
   // Nothing can be confirmed before its plan is displayed.
   const shown = plan === undefined ? (change?.isPlanned === true ? null : change) : requestFor(plan);
-  const isBlocked = shown === null || !isConfirmed || isOutdated || difference !== null;
+  const obstacle = (): string | null => {
+    if (typeof props.change === "string") return props.change;
+    if (isOutdated || difference !== null) return "See the message above.";
+    if (shown === null) return plan === undefined ? "Checking …" : "There is nothing to change.";
+    return isConfirmed ? null : "Type the name to confirm.";
+  };
+  // Enter can precede the plan. It then still applies, unless the user must read the plan first.
+  const entered = useRef<string | null>(null);
+  const hasLoss = plan?.effects?.some((effect) => effect.is_loss) === true;
+  const isChecking = change?.isPlanned === true && plan === undefined && problem === null;
+  useEffect(() => {
+    const isEntered = entered.current === request;
+    if (isEntered && isChecking) return;
+    entered.current = null;
+    if (isEntered && obstacle() === null && !isDanger && !hasLoss && apply === undefined) sending.run();
+  });
   const from = <T,>(given: FromPlan<P, T>): T =>
     typeof given === "function" ? (given as (plan: P | undefined) => T)(plan) : given;
   return (
     <Dialog
       title={title}
       open
-      isKept
+      isBusy={isRunning}
+      onSubmit={() => {
+        if (isChecking) entered.current = request;
+        else if (obstacle() === null) sending.run();
+      }}
       onClose={onClose}
       wide={wide}
       notice={
         problem !== null && (
           <>
-            <ProblemNote problem={problem} />
+            <ProblemNote problem={withFieldNames(problem, fieldNames)} />
             {isOutdated && (
               <Button
                 onClick={() => {
@@ -144,12 +172,15 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
       }
       footer={
         <>
-          <Button onClick={onClose}>Cancel</Button>
+          <Button disabledBecause={isRunning && "The request cannot be cancelled."} onClick={onClose}>
+            Cancel
+          </Button>
           <Button
             data-action
             data-planned={change?.isPlanned !== true || plan !== undefined}
-            look={isDanger || plan?.effects?.some((effect) => effect.is_loss) === true ? "danger" : "primary"}
-            disabled={isBlocked || isRunning}
+            look={isDanger || hasLoss ? "danger" : "primary"}
+            disabledBecause={!isRunning && obstacle()}
+            isBusy={isRunning}
             onClick={() => sending.run()}
           >
             {isRunning ? "Sending …" : from(action)}
@@ -159,7 +190,7 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
     >
       {from(children)}
       {plan?.effects !== undefined && <Effects effects={plan.effects} />}
-      {change?.isPlanned === true && plan === undefined && problem === null && <Loading rows={3} />}
+      {isChecking && <Loading rows={3} />}
       {shown !== null && isConfirmed && !isSecret && (
         <details className={styles.typed}>
           <summary>Command line</summary>

@@ -1,12 +1,49 @@
-import { type ButtonHTMLAttributes, type ReactNode, useEffect, useRef, useState } from "react";
+import { type ButtonHTMLAttributes, type ReactNode, useEffect, useId, useRef, useState } from "react";
+import { numberIn } from "../format/numbers";
 import styles from "./Controls.module.css";
 
-interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
+interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, "disabled"> {
   look?: "plain" | "primary" | "danger" | "quiet";
+  /** Disables the button, and is displayed beside it. */
+  disabledBecause?: string | false | null | undefined;
+  /** Disables the button while its own request is running. */
+  isBusy?: boolean;
+  /** Whether each click of a double click counts, as for paging. */
+  repeats?: boolean;
 }
 
-export function Button({ look = "plain", className = "", type = "button", ...rest }: ButtonProps) {
-  return <button type={type} className={`${styles.button} ${styles[look]} ${className}`} {...rest} />;
+export function Button(props: ButtonProps) {
+  const {
+    look = "plain",
+    className = "",
+    type = "button",
+    disabledBecause,
+    isBusy = false,
+    repeats = false,
+    onClick,
+    ...rest
+  } = props;
+  const reason = useId();
+  const isDisabled = typeof disabledBecause === "string";
+  return (
+    <>
+      <button
+        type={type}
+        className={`${styles.button} ${styles[look]} ${className}`}
+        {...rest}
+        disabled={isDisabled || isBusy}
+        aria-busy={isBusy || undefined}
+        aria-describedby={isDisabled ? reason : undefined}
+        // The response to the first click can arrive before the second, and can even put another button in its place.
+        onClick={(event) => (event.detail > 1 && !repeats ? event.preventDefault() : onClick?.(event))}
+      />
+      {isDisabled && (
+        <small id={reason} className={styles.reason} data-reason>
+          {disabledBecause}
+        </small>
+      )}
+    </>
+  );
 }
 
 /** A choice among a few options, all of them visible. */
@@ -129,6 +166,33 @@ export function TextField(props: {
         onChange={(event) => onChange(event.target.value)}
         spellCheck={false}
         autoComplete={isSecret ? "new-password" : "off"}
+      />
+    </Field>
+  );
+}
+
+/** A whole number. The caller keeps the text, so that the field can be empty, and parses it with `numberIn`. */
+export function NumberField(props: {
+  label: string;
+  hint?: string;
+  placeholder?: string;
+  value: string;
+  onChange: (text: string) => void;
+  min?: number;
+  max?: number;
+}) {
+  const { label, hint, placeholder, value, onChange, min = 0, max } = props;
+  const isInvalid = value.trim() !== "" && numberIn(value, min, max) === null;
+  const range = max === undefined ? `of at least ${min}` : `from ${min} to ${max}`;
+  return (
+    <Field label={label} hint={isInvalid ? `Enter a whole number ${range}.` : hint}>
+      <input
+        inputMode="numeric"
+        value={value}
+        placeholder={placeholder}
+        aria-invalid={isInvalid}
+        onChange={(event) => onChange(event.target.value)}
+        autoComplete="off"
       />
     </Field>
   );

@@ -1,11 +1,25 @@
 import { useRouter } from "@tanstack/react-router";
 import { Dialog as Radix } from "radix-ui";
-import { type ReactNode, useEffect, useRef } from "react";
+import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from "react";
 import styles from "./Dialog.module.css";
+import { DISCARD_TEXT, useUnsaved } from "./useUnsaved";
+
+const QUESTIONS = { text: DISCARD_TEXT, secret: "The secret cannot be shown again. Close it?", nothing: null };
+const TYPED = "textarea, input:not([type=checkbox], [type=radio], [type=file], [type=search])";
+
+/** Enter in a field, or Ctrl+Enter in a text area. A form handles its own. */
+function isSubmission(event: KeyboardEvent<HTMLElement>): boolean {
+  const field = event.target as HTMLElement;
+  if (event.key !== "Enter" || event.repeat || event.defaultPrevented || event.nativeEvent.isComposing) return false;
+  if (!field.matches(TYPED) || field.closest("form") !== null) return false;
+  return !(field instanceof HTMLTextAreaElement) || event.ctrlKey || event.metaKey;
+}
 
 /**
  * @param isRead whether it is mostly text, in which case focus starts at the top instead of at the first control
- * @param isKept whether it stays open after a click beside it, which would discard typed text or a secret
+ * @param holds what closing it would lose; by default "text" once the user has typed. Escape and navigation then prompt
+ *   first. A click beside it closes only a dialog that holds nothing and has no buttons.
+ * @param isBusy whether a request is running that cannot be stopped, so that the dialog must stay for its result
  */
 export function Dialog(props: {
   title: string;
@@ -17,8 +31,16 @@ export function Dialog(props: {
   footer?: ReactNode;
   wide?: boolean;
   isRead?: boolean;
-  isKept?: boolean;
+  holds?: keyof typeof QUESTIONS;
+  isBusy?: boolean;
+  /** Called for Enter in a field. */
+  onSubmit?: () => void;
 }) {
+  const [hasTyped, setTyped] = useState(false);
+  const { isBusy = false, holds = hasTyped ? "text" : "nothing" } = props;
+  const question = isBusy ? "A request is running. Leave without its result?" : QUESTIONS[holds];
+  // A request that has succeeded can open its result while the dialog is still there.
+  useUnsaved(props.open ? question : null, (isSamePath) => isSamePath || isBusy);
   const opener = useRef<Element | null>(null);
   const onOpenAutoFocus = (event: Event) => {
     opener.current = document.activeElement;
@@ -39,7 +61,14 @@ export function Dialog(props: {
           aria-describedby={undefined}
           onOpenAutoFocus={onOpenAutoFocus}
           onCloseAutoFocus={onCloseAutoFocus}
-          onInteractOutside={(event) => props.isKept === true && event.preventDefault()}
+          onInteractOutside={(event) => (question !== null || props.footer !== undefined) && event.preventDefault()}
+          onEscapeKeyDown={(event) => (isBusy || (question !== null && !confirm(question))) && event.preventDefault()}
+          onInput={(event) => (event.target as HTMLElement).matches(TYPED) && setTyped(true)}
+          onKeyDown={(event) => {
+            if (!isSubmission(event)) return;
+            event.preventDefault();
+            props.onSubmit?.();
+          }}
         >
           <Radix.Title className={styles.title}>{props.title}</Radix.Title>
           <div className={styles.body}>{props.children}</div>

@@ -14,11 +14,11 @@ export interface MenuItem {
 export function Menu({
   label,
   items,
-  disabled = false,
+  disabledBecause = null,
 }: {
   label: string;
   items: (MenuItem | false)[];
-  disabled?: boolean;
+  disabledBecause?: string | false | null;
 }) {
   const chosen = useRef<MenuItem | null>(null);
   const offered = items.filter((item) => item !== false);
@@ -30,8 +30,8 @@ export function Menu({
   };
   return (
     <DropdownMenu.Root modal={false}>
-      <DropdownMenu.Trigger asChild disabled={disabled}>
-        <Button>
+      <DropdownMenu.Trigger asChild disabled={typeof disabledBecause === "string"}>
+        <Button disabledBecause={disabledBecause}>
           {label}
           <svg width="10" height="10" viewBox="0 0 10 10" aria-hidden="true">
             <path d="m1 3 4 4 4-4" fill="none" stroke="currentColor" strokeWidth="1.5" />

@@ -1,5 +1,15 @@
 import { useVirtualizer } from "@tanstack/react-virtual";
-import { type KeyboardEvent, memo, type ReactNode, useCallback, useEffect, useMemo, useRef } from "react";
+import {
+  type KeyboardEvent,
+  memo,
+  type MouseEvent,
+  type ReactNode,
+  useCallback,
+  useEffect,
+  useMemo,
+  useRef,
+} from "react";
+import { SidewaysHint } from "./Sideways";
 import styles from "./Table.module.css";
 import { useNarrow } from "./useWide";
 
@@ -124,6 +134,7 @@ export function Table<Row>(props: TableProps<Row>) {
       role="region"
       aria-label={label}
     >
+      <SidewaysHint of={body} />
       <div
         role="table"
         aria-label={label}
@@ -179,6 +190,11 @@ function onKey(event: KeyboardEvent<HTMLElement>, press: () => void): void {
   return goal.focus();
 }
 
+function titleIfTruncated({ target }: MouseEvent<HTMLElement>): void {
+  const cell = (target as HTMLElement).closest<HTMLElement>("[role=cell]");
+  if (cell !== null) cell.title = cell.scrollWidth > cell.clientWidth ? cell.innerText : "";
+}
+
 function DrawnRow<Row>({ row, index, columns, height, isMarked, onPress }: BodyRowProps<Row>) {
   const isPressable = onPress !== undefined && row !== undefined;
   return (
@@ -188,6 +204,7 @@ function DrawnRow<Row>({ row, index, columns, height, isMarked, onPress }: BodyR
       className={`${styles.row} ${onPress !== undefined ? styles.pressable : ""} ${isMarked ? styles.marked : ""}`}
       style={columns.some((column) => column.wraps) ? { minHeight: height } : { height }}
       tabIndex={onPress === undefined ? undefined : 0}
+      onPointerOver={titleIfTruncated}
       onClick={isPressable ? () => onPress(row) : undefined}
       onKeyDown={
         isPressable ? (event) => event.target === event.currentTarget && onKey(event, () => onPress(row)) : undefined
@@ -197,6 +214,7 @@ function DrawnRow<Row>({ row, index, columns, height, isMarked, onPress }: BodyR
         <div
           key={column.key}
           role="cell"
+
           className={`${column.numeric === true ? styles.numeric : styles.cell} ${column.wraps === true ? styles.wraps : ""}`}
         >
           {row === undefined ? <span className={styles.waiting} /> : column.cell(row, index)}

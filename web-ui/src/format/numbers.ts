@@ -81,3 +81,9 @@ export function compareLong(left: string | null | undefined, right: string | nul
 /** For a count that can include other entries than the records that it stands for. */
 export const upTo = (limit: number | null | undefined): string =>
   limit == null || limit === 0 ? grouped(limit) : `up to ${grouped(limit)}`;
+
+/** The typed whole number; null if it is none, or is out of range. */
+export function numberIn(text: string, min = 0, max = Number.MAX_SAFE_INTEGER): number | null {
+  const number = Number(readInteger(text) ?? Number.NaN);
+  return number >= min && number <= max ? number : null;
+}

@@ -47,7 +47,7 @@ export function SignIn({ session }: { session: Session }) {
         <Field label="Password">
           <input name="password" type="password" autoComplete="current-password" required />
         </Field>
-        <Button type="submit" look="primary" disabled={isSending}>
+        <Button type="submit" look="primary" isBusy={isSending}>
           {isSending ? "Signing in …" : "Sign in"}
         </Button>
         {session.hasOpenId && (

@@ -6,7 +6,7 @@ import { useClusterId } from "../../api/useClusterId";
 import { useNow } from "../../app/useNow";
 import { Bar } from "../../design/Bar";
 import { Chart } from "../../design/Chart";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, LOADING } from "../../design/Confirm";
 import { Button, Segmented } from "../../design/Controls";
 import { Empty, Fact, Facts, PageHead, Panel } from "../../design/Panel";
 import { Pending } from "../../design/Pending";
@@ -211,7 +211,7 @@ function DrainDialog({ id, shallDrain, onClose }: { id: string; shallDrain: bool
       title={shallDrain ? `Drain broker ${id}?` : `End drain of broker ${id}?`}
       onClose={onClose}
       action={shallDrain ? "Drain" : "End drain"}
-      change={clusterId === undefined ? null : drainBroker(clusterId, id, shallDrain)}
+      change={clusterId === undefined ? LOADING : drainBroker(clusterId, id, shallDrain)}
     />
   );
 }

@@ -5,7 +5,7 @@ import type { PartitionTarget, Plan } from "../../api/plan";
 import type { BrokerNode, Nodes } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { Bar } from "../../design/Bar";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, LOADING } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import { PageHead, Panel } from "../../design/Panel";
 import { Pending } from "../../design/Pending";
@@ -188,7 +188,7 @@ function RebalanceLeaders({ onClose }: { onClose: () => void }) {
       title="Rebalance leaders?"
       onClose={onClose}
       action="Start"
-      change={change}
+      change={change ?? LOADING}
       apply={(plan) => (plan.targets.length === 0 ? null : change)}
     >
       {(plan) => (

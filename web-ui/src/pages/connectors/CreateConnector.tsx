@@ -43,7 +43,7 @@ export function CreateConnector({
       change={
         name !== "" && plugin !== "" && problem === null
           ? createConnector(cluster.id, name, { ...settings, name, "connector.class": plugin })
-          : null
+          : (problem ?? "Enter a name, and select a plugin.")
       }
       onDone={() => onDone(name)}
     >

@@ -45,7 +45,7 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
     queryKey: ["csv", names, request],
     queryFn: ({ signal }) => previewCsv(change!, signal),
     enabled: change !== null && isSettled,
-    staleTime: Number.POSITIVE_INFINITY,
+    staleTime: "static",
     gcTime: 0,
     retry: false,
   });
@@ -58,7 +58,11 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
       onClose={onClose}
       wide
       action={preview === undefined ? "Import" : `Import ${plural(preview.rows, "record")}`}
-      change={preview === undefined || preview.rows === 0 ? null : change}
+      change={
+        preview === undefined || preview.rows === 0 || change === null
+          ? "Select a file with rows that pass the check."
+          : change
+      }
       onDone={() => {
         for (const key of ["records", "volume"]) void cache.invalidateQueries({ queryKey: [key] });
         void navigate({ to: "/topics/$topic/records", params: { topic: topic.name } });

@@ -25,7 +25,7 @@ export function LeaderDrill({ onClose }: { onClose: () => void }) {
       footer={
         <>
           <Button onClick={onClose}>{report === null ? "Cancel" : "Close"}</Button>
-          <Button look="primary" disabled={isRunning} onClick={() => run()}>
+          <Button look="primary" isBusy={isRunning} onClick={() => run()}>
             {isRunning ? "Testing …" : report === null ? "Start test" : "Repeat test"}
           </Button>
         </>

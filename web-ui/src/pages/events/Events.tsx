@@ -169,7 +169,7 @@ export function Events() {
             />
             {(tail ?? head.data).more && (
               <p className={styles.more}>
-                <Button disabled={loading.isRunning} onClick={() => loading.run()}>
+                <Button isBusy={loading.isRunning} onClick={() => loading.run()}>
                   Load older events
                 </Button>
               </p>

@@ -84,7 +84,7 @@ export function Follow() {
                 />
               </Field>
               <div className={styles.send}>
-                <Button look="primary" type="submit" disabled={run.isUnderWay}>
+                <Button look="primary" type="submit" isBusy={run.isUnderWay}>
                   {run.isUnderWay ? "Tracing …" : "Send and trace"}
                 </Button>
                 <Prospect topic={topic} about={about.data} isMissing={about.problem?.status === 404} />

@@ -4,7 +4,7 @@ import { deleteGroup } from "../../api/admin";
 import { type GroupDetail, type GroupPartition, type Range, RANGES, type Series } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { Chart } from "../../design/Chart";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, LOADING } from "../../design/Confirm";
 import { Button, Segmented } from "../../design/Controls";
 import { Empty, Fact, Facts, PageHead, Panel } from "../../design/Panel";
 import { Pending } from "../../design/Pending";
@@ -186,7 +186,7 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
           onClose={() => setDialog(null)}
           action="Delete group"
           isDanger
-          change={clusterId === undefined ? null : deleteGroup(clusterId, name)}
+          change={clusterId === undefined ? LOADING : deleteGroup(clusterId, name)}
           command={taffrail("group delete", [name])}
           onDone={() => void navigate({ to: "/groups" })}
         />

@@ -1,7 +1,8 @@
 import { useState } from "react";
 import { type OffsetChange, type OffsetReset, resetOffsets } from "../../api/admin";
 import type { GroupDetail, GroupPartition } from "../../api/types";
-import { Confirm } from "../../design/Confirm";
+import { useExactNow } from "../../app/useNow";
+import { Confirm, LOADING } from "../../design/Confirm";
 import { Field, Select } from "../../design/Controls";
 import { type Column, Table } from "../../design/Table";
 import { grouped, plural, readInteger } from "../../format/numbers";
@@ -92,8 +93,8 @@ export function ResetOffsets({ group, only, clusterId, onClose }: ResetProps) {
   const about = TARGETS.find((each) => each.value === target)!;
   // Without topics, the API resets only partitions with a committed offset. A shift needs one, and another group names its own.
   const selected = topic !== "" ? [topic] : target === "shift" || target === "group" ? [] : topics;
-  const [openedMs] = useState(() => Date.now());
-  const to = resetWord(target, detail, openedMs);
+
+  const to = resetWord(target, detail, useExactNow());
   return (
     <Confirm<OffsetReset>
       title={
@@ -106,7 +107,13 @@ export function ResetOffsets({ group, only, clusterId, onClose }: ResetProps) {
       action={(plan) =>
         plan === undefined || plan.data.length === 0 ? "Reset" : `Reset ${plural(plan.data.length, "partition")}`
       }
-      change={to === null || clusterId === undefined ? null : resetOffsets(clusterId, group.group, to, selected, only)}
+      change={
+        to === null || clusterId === undefined
+          ? to === null
+            ? "Enter a valid value."
+            : LOADING
+          : resetOffsets(clusterId, group.group, to, selected, only)
+      }
       apply={({ position }) => (position === null ? null : resetOffsets(clusterId!, group.group, position, []))}
       command={(plan) => taffrail("group reset", [group.group], { "--to": plan?.position ?? null, "--execute": true })}
     >

@@ -32,7 +32,7 @@ export function SkipRecord({
         { from: `${topic}:${partition}=${committed}`, partition, limit: 1, isUncommitted: true },
         signal,
       ),
-    staleTime: Number.POSITIVE_INFINITY,
+    staleTime: "static",
     gcTime: 0,
   });
   const problem = failureOf(next);
@@ -44,7 +44,11 @@ export function SkipRecord({
       onClose={onClose}
       action="Skip record"
       isDanger
-      change={to === null || clusterId === undefined ? null : resetOffsets(clusterId, group, to, [], row)}
+      change={
+        to === null || clusterId === undefined
+          ? "The next record is not known."
+          : resetOffsets(clusterId, group, to, [], row)
+      }
       mismatch={({ data: [move] }) =>
         String(move?.before) === String(committed)
           ? null

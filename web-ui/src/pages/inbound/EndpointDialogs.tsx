@@ -33,7 +33,11 @@ export function CreateEndpoint({ onClose, onDone }: DialogProps) {
       title="Create an inbound endpoint"
       onClose={onClose}
       action="Create endpoint"
-      change={topic !== "" && name !== "" && problem === null ? createEndpoint({ topic, name }, body) : null}
+      change={
+        topic !== "" && name !== "" && problem === null
+          ? createEndpoint({ topic, name }, body)
+          : (problem ?? "Enter a topic and a name.")
+      }
       mismatch={({ targets: [endpoint] }) =>
         endpoint?.revision == null
           ? null
@@ -100,7 +104,11 @@ export function ChangeSecret({ endpoint, onClose, onDone }: DialogProps & { endp
       title={`Change the secret of ${endpoint.name}`}
       onClose={onClose}
       action="Change secret"
-      change={isRequired && secret.trim() === "" ? null : rotateSecret(endpoint, secret.trim(), Number(overlapMs))}
+      change={
+        isRequired && secret.trim() === ""
+          ? "Enter the new secret."
+          : rotateSecret(endpoint, secret.trim(), Number(overlapMs))
+      }
       isSecret={secret !== ""}
       command={taffrail("inbound rotate", [endpoint.topic, endpoint.name], {
         "--overlap": `${Number(overlapMs) / 1000}s`,
@@ -135,6 +143,7 @@ export function SenderSettings({
     <Dialog
       title={`Sender settings of ${name}`}
       open
+      holds={secret === undefined ? "nothing" : "secret"}
       onClose={onClose}
       footer={<Button onClick={onClose}>Close</Button>}
     >

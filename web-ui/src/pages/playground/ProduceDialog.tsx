@@ -1,4 +1,4 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { StoredRecord } from "../../api/records";
@@ -25,7 +25,6 @@ export function ProduceDialog({
   again?: StoredRecord | undefined;
   onClose: () => void;
 }) {
-  const cache = useQueryClient();
   useClosedByNavigation(onClose);
   const subjects = useQuery({
     queryKey: [...SCHEMAS_KEY, "topic", topic],
@@ -38,6 +37,7 @@ export function ProduceDialog({
       subjects.data?.some(({ subject }) => subject === `${topic}-${part}`),
   );
   const [draft, setDraft] = useState(() => (again === undefined ? NO_RECORD : draftOf(again)));
+  const [saved, setSaved] = useState(draft);
   // A different key belongs in its own partition, not in that of the original record.
   const change = (next: Draft) =>
     setDraft(next.key !== draft.key && next.partition === String(again?.partition) ? { ...next, partition: "" } : next);
@@ -51,6 +51,7 @@ export function ProduceDialog({
       open
       onClose={onClose}
       wide
+      holds={draft === saved ? "nothing" : "text"}
       footer={<Button onClick={onClose}>Close</Button>}
     >
       <div>
@@ -79,7 +80,7 @@ export function ProduceDialog({
           topic={topic}
           draft={draft}
           onDraft={change}
-          onSent={() => void cache.invalidateQueries({ queryKey: ["records", topic] })}
+          onSent={() => setSaved(draft)}
           language="curl"
           isOpen
           after={({ partition, offset }) => (

@@ -1,6 +1,7 @@
 import { type ReactNode, useMemo, useState } from "react";
 import { gatewayAddress } from "../../api/gateway";
 import { produce, type Produced, type ProduceRequest } from "../../api/produce";
+import { useKeyedSend } from "../../api/idempotency";
 import { useAction } from "../../api/useAction";
 import { Button, Code, Field } from "../../design/Controls";
 import { ProblemNote } from "../../design/Panel";
@@ -50,9 +51,10 @@ export function ProduceForm({
     ...(draft.value === null ? [] : [draft.value]),
     ...draft.headers.flatMap(({ value }) => (value === null ? [] : [value])),
   ];
-  const isReady =
-    parts.every((part) => faultOf(part) === null) &&
-    draft.headers.every(({ name, isStored }) => name !== "" || isStored === true);
+  const obstacle = draft.headers.some(({ name, isStored }) => name === "" && isStored !== true)
+    ? "Enter a name for each header, or remove it."
+    : parts.some((part) => faultOf(part) !== null) && "Correct the marked field.";
+  const isReady = obstacle === false;
   const request = useMemo(() => (isReady ? requestOf(topic, draft) : null), [isReady, topic, draft]);
   const snippet = useMemo(
     () => (request === null ? "" : requestSnippet(language, gatewayAddress(), request)),
@@ -60,9 +62,10 @@ export function ProduceForm({
   );
   const change = (part: Partial<Draft>) => onDraft({ ...draft, ...part });
 
+  const keyed = useKeyedSend();
   const sending = useAction(async (ready: ProduceRequest) => {
     const beganMs = performance.now();
-    const response = await produce(ready);
+    const response = await keyed(ready, (key) => produce({ ...ready, headers: { ...ready.headers, ...key } }));
     onSent(response);
     return { ...response, tookMs: performance.now() - beganMs };
   });
@@ -114,7 +117,7 @@ export function ProduceForm({
           </div>
         </details>
         <div className={styles.send}>
-          <Button look="primary" type="submit" disabled={!isReady || isSending}>
+          <Button look="primary" type="submit" disabledBecause={obstacle} isBusy={isSending}>
             {isSending ? "Sending …" : "Send"}
           </Button>
           {sent !== undefined && (

@@ -1,5 +1,5 @@
 import { changeQueue, type Queue } from "../../api/queues";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, UNCHANGED } from "../../design/Confirm";
 import { taffrail } from "../../format/shell";
 import { selectionOptions } from "./selection";
 import { useSelection } from "./useSelection";
@@ -12,7 +12,13 @@ export function ChangeQueue({ queue, onClose, onDone }: { queue: Queue; onClose:
       title={`Change the queue ${queue.group}`}
       onClose={onClose}
       action="Save"
-      change={change === null || isUnchanged ? null : changeQueue(queue, change)}
+      change={
+        change === null || isUnchanged
+          ? change === null
+            ? "Correct the marked field."
+            : UNCHANGED
+          : changeQueue(queue, change)
+      }
       mismatch={(plan) => (plan.targets[0]?.exists === false ? "The queue was deleted. Reload the page." : null)}
       command={taffrail("queue alter", [queue.topic, queue.group], selectionOptions(change))}
       onDone={onDone}

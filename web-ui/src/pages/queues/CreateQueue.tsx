@@ -33,7 +33,9 @@ export function CreateQueue({
       change={
         topic !== "" && group !== "" && configs !== null && selection.change !== null
           ? createQueue(topic, group, selection.change, configs, keepsUnread)
-          : null
+          : topic === "" || group === ""
+            ? "Enter a topic and a group."
+            : "Correct the marked field."
       }
       mismatch={({ targets: [queue] }) =>
         queue?.exists === true

@@ -24,7 +24,7 @@ export function DeadLetter({ topic, letter, isBusy, onResend }: DeadLetterProps)
   const { data: record, error } = useQuery({
     queryKey: ["letter", topic, identity(letter)],
     queryFn: ({ signal }) => readRecord(topic, partition, offset, signal),
-    staleTime: Number.POSITIVE_INFINITY,
+    staleTime: "static",
     gcTime: 0,
     retry: false,
   });
@@ -46,7 +46,7 @@ export function DeadLetter({ topic, letter, isBusy, onResend }: DeadLetterProps)
         </Link>
         {record !== undefined && <time className="soft">{recordTime(record.timestamp)}</time>}
         <span className="soft">{plural(delivery_count, "attempt")}</span>
-        <Button look="quiet" disabled={isBusy} onClick={onResend} aria-label={`Resend ${identity(letter)}`}>
+        <Button look="quiet" isBusy={isBusy} onClick={onResend} aria-label={`Resend ${identity(letter)}`}>
           Resend
         </Button>
       </header>

@@ -31,7 +31,7 @@ export function DeadLetterList({ queue, onClose }: { queue: Pick<Queue, "topic" 
       onClose={onClose}
       footer={
         <>
-          <Button disabled={isRunning} onClick={() => run([])}>
+          <Button isBusy={isRunning} onClick={() => run([])}>
             Check again
           </Button>
           <Button onClick={onClose}>Close</Button>

@@ -180,7 +180,7 @@ function Planner({ topic: name, clusterId }: { topic: string; clusterId: string 
         actions={
           <Button
             look="primary"
-            disabled={moves.length === 0 || clusterId === undefined}
+            disabledBecause={clusterId === undefined ? "Loading …" : moves.length === 0 && "No replica would move."}
             onClick={() => setChosen({ topic: topic.data!, moves })}
           >
             Apply plan

@@ -77,7 +77,10 @@ export function Rebalance({ clusterId }: { clusterId: string }) {
     <Panel
       title="Rebalance the cluster"
       actions={
-        <Button disabled={progress === undefined} onClick={() => setDialog(isActive ? "cancel" : "start")}>
+        <Button
+          disabledBecause={progress === undefined && "The current moves are not known."}
+          onClick={() => setDialog(isActive ? "cancel" : "start")}
+        >
           {isActive ? "Cancel all moves" : "Plan rebalance"}
         </Button>
       }

@@ -1,7 +1,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { changeCompatibility, type Level, LEVELS, SCHEMAS_KEY, type Subject } from "../../api/schemas";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, UNCHANGED } from "../../design/Confirm";
 import { Field, Select } from "../../design/Controls";
 import { taffrail } from "../../format/shell";
 import { levelWords } from "./levels";
@@ -20,7 +20,7 @@ export function ChangeCompatibility({ subject, onClose }: { subject: Subject; on
       title={`Compatibility of ${subject.name}`}
       onClose={onClose}
       action="Change"
-      change={isChange ? changeCompatibility(subject.name, choice === "default" ? null : choice) : null}
+      change={isChange ? changeCompatibility(subject.name, choice === "default" ? null : choice) : UNCHANGED}
       command={taffrail("schema config", [subject.name, choice])}
       onDone={() => void cache.invalidateQueries({ queryKey: SCHEMAS_KEY })}
     >

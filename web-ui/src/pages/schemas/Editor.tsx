@@ -108,7 +108,7 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
         actions={
           topic !== null && (
             <Button
-              disabled={suggestion.isFetching}
+              isBusy={suggestion.isFetching}
               onClick={() => (isInferring ? void suggestion.refetch() : setInferring(true))}
             >
               {suggestion.isFetching ? "Reading records …" : "Infer from records"}
@@ -184,7 +184,15 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
         <Panel
           title="Check"
           actions={
-            <Button look="primary" disabled={!isAccepted || !mayRegister} onClick={() => setConfirming(true)}>
+            <Button
+              look="primary"
+              disabledBecause={
+                !mayRegister
+                  ? "You lack the permission to register schemas here."
+                  : !isAccepted && "The schema must pass the check."
+              }
+              onClick={() => setConfirming(true)}
+            >
               Register
             </Button>
           }
@@ -209,7 +217,7 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
           title={`Register a schema for ${subject.name}?`}
           onClose={() => setConfirming(false)}
           action="Register"
-          change={isAccepted ? register(subject.name, draft) : null}
+          change={isAccepted ? register(subject.name, draft) : "The schema must pass the check."}
           command={taffrail("schema register", [subject.name, "FILE"])}
           onDone={() => {
             void cache.invalidateQueries({ queryKey: SCHEMAS_KEY });

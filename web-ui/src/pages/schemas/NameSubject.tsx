@@ -23,11 +23,13 @@ export function NameSubject({ onClose }: { onClose: () => void }) {
     <Dialog
       title="Register a schema"
       open
+      holds="nothing"
+      onSubmit={() => subject !== "" && goOn()}
       onClose={onClose}
       footer={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <Button look="primary" disabled={subject === ""} onClick={goOn}>
+          <Button look="primary" disabledBecause={subject === "" && "Enter a subject."} onClick={goOn}>
             Continue
           </Button>
         </>
@@ -42,7 +44,7 @@ export function NameSubject({ onClose }: { onClose: () => void }) {
           value={name}
           placeholder="orders-value"
           onChange={(event) => setName(event.target.value)}
-          onKeyDown={(event) => event.key === "Enter" && subject !== "" && goOn()}
+
           spellCheck={false}
           autoComplete="off"
         />

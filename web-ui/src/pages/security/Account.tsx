@@ -19,9 +19,14 @@ function ChangePassword({ onClose }: { onClose: () => void }) {
   return (
     <Confirm
       title="Change your password"
+      fieldNames={{ current_password: "Current password" }}
       onClose={onClose}
       action="Change password"
-      change={isComplete ? changeOwnPassword(CLUSTER, current, password) : null}
+      change={
+        isComplete
+          ? changeOwnPassword(CLUSTER, current, password)
+          : "Enter the current password, and the new one twice."
+      }
       isSecret
       onDone={() => location.reload()}
     >

@@ -61,7 +61,7 @@ export function AddAcl({
       title={given === undefined ? "Add an ACL" : `Add an ACL for ${given === "User:*" ? "all users" : given}`}
       onClose={onClose}
       action={acls.length > 1 ? `Add ${acls.length} ACLs` : "Add ACL"}
-      change={isComplete ? addAcls(clusterId, acls) : null}
+      change={isComplete ? addAcls(clusterId, acls) : "Enter a principal, a host and a resource."}
       onDone={onDone}
     >
       <div className={styles.form}>

@@ -121,6 +121,7 @@ export function ApiKeys({ user, keys, clusterId, mayChange, onChanged }: Editabl
         <Dialog
           title={`API key for ${user}`}
           open
+          holds="secret"
           onClose={() => setCreated(null)}
           footer={<Button onClick={() => setCreated(null)}>Close</Button>}
         >

@@ -27,7 +27,11 @@ export function PasswordDialog({
       title={isNew ? "Add a user" : `New password for ${user}`}
       onClose={onClose}
       action={isNew ? "Add user" : "Set password"}
-      change={name !== "" && password !== "" ? (isNew ? addUser : setPassword)(clusterId, name, password) : null}
+      change={
+        name !== "" && password !== ""
+          ? (isNew ? addUser : setPassword)(clusterId, name, password)
+          : "Enter a name and a password."
+      }
       mismatch={({ targets: [now] }) =>
         now?.exists === hasPassword
           ? null

@@ -30,7 +30,7 @@ export function Question({ user: chosen }: { user: string }) {
         <NameField label="User" value={user} onChange={setUser} />
         <NameField label="Client address" value={host} onChange={setHost} />
         <ResourceFields value={wanted} onChange={setWanted} />
-        <Button type="submit" disabled={user === "" || host === ""}>
+        <Button type="submit" disabledBecause={(user === "" || host === "") && "Enter a user and a host."}>
           Check
         </Button>
       </form>

@@ -56,7 +56,13 @@ function SetQuota({ clusterId, onClose, onDone }: { clusterId: string; onClose: 
       title="Set a quota"
       onClose={onClose}
       action="Set quota"
-      change={isComplete ? setQuota(clusterId, entity, name, Number(limit)) : null}
+      change={
+        isComplete
+          ? setQuota(clusterId, entity, name, Number(limit))
+          : entityWords(entity) === ""
+            ? "Enter a user or a client."
+            : "Enter the limit as a number without a unit."
+      }
       onDone={onDone}
     >
       {(plan) => (

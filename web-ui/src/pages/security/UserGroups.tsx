@@ -35,7 +35,7 @@ function AddMember({
       title="Add a user to a group"
       onClose={onClose}
       action="Add member"
-      change={group !== "" && user !== "" ? addMember(clusterId, group, user) : null}
+      change={group !== "" && user !== "" ? addMember(clusterId, group, user) : "Enter a group and a user."}
       onDone={() => onDone(group)}
     >
       <NameField label="Group" hint="A new name creates the group" value={group} onChange={setGroup} />

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from "react";
 import type { Change } from "../../api/change";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, LOADING, UNCHANGED } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
 import styles from "./Settings.module.css";
 import { unitExamples, withoutUnit } from "./units";
@@ -35,7 +35,13 @@ export function EditSetting(props: EditSettingProps) {
       title={`${name} of ${owner}`}
       onClose={onClose}
       action={isReset ? "Reset" : "Set"}
-      change={isChange ? changeTo(isReset ? null : wanted) : null}
+      change={
+        isChange
+          ? (changeTo(isReset ? null : wanted) ?? LOADING)
+          : !isReset && wanted === ""
+            ? "Enter a value."
+            : UNCHANGED
+      }
       mismatch={({ targets: [now] }) =>
         now === undefined || (now.before ?? null) === override
           ? null

@@ -17,13 +17,11 @@ export function Result({ answer }: { answer: SqlAnswer }) {
       note={answerWords(answer)}
       actions={
         <>
-          <Button disabled={answer.rows.length === 0} onClick={() => save(false)}>
-            Save CSV
-          </Button>
+          <Button onClick={() => save(false)}>Save CSV</Button>
           <Button
             look="quiet"
             title="Without an apostrophe before text that a spreadsheet would evaluate as a formula"
-            disabled={answer.rows.length === 0}
+
             onClick={() => save(true)}
           >
             Save raw CSV

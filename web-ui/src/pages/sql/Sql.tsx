@@ -34,7 +34,7 @@ export function Sql() {
     queryKey: [...ANSWERS_KEY, sql, max],
     queryFn: ({ signal }) => askSql(sql ?? "", max, signal),
     enabled: sql !== undefined,
-    staleTime: Number.POSITIVE_INFINITY,
+    staleTime: "static",
     gcTime: 0,
     retry: false,
   });
@@ -91,7 +91,11 @@ export function Sql() {
                 {answer.isFetching ? (
                   <Button onClick={() => void cache.cancelQueries({ queryKey: ANSWERS_KEY })}>Stop</Button>
                 ) : (
-                  <Button look="primary" disabled={text.trim() === ""} onClick={() => run(text)}>
+                  <Button
+                    look="primary"
+                    disabledBecause={text.trim() === "" && "Enter a query."}
+                    onClick={() => run(text)}
+                  >
                     Run
                   </Button>
                 )}

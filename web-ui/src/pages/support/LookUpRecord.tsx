@@ -19,6 +19,7 @@ export function LookUpRecord({ reader, onClose }: { reader: Reader; onClose: () 
       title={`Look up a record of ${reader.name}`}
       open
       wide
+      holds="nothing"
       onClose={onClose}
       footer={<Button onClick={onClose}>Close</Button>}
     >

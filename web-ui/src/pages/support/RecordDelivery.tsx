@@ -43,10 +43,12 @@ export function RecordDelivery({ reader, place }: { reader: Reader; place: Recor
       {wasResent === true && <output>The record was queued again.</output>}
       {wasResent === false && <Notice>Nothing was queued, because the record was still unfinished.</Notice>}
       <p>
-        <Button disabled={!isFinished(status)} onClick={() => setResending(true)}>
+        <Button
+          disabledBecause={!isFinished(status) && "Only a finished record can be sent again."}
+          onClick={() => setResending(true)}
+        >
           Send again
-        </Button>{" "}
-        {!isFinished(status) && <span className="soft">Only a finished record can be sent again.</span>}
+        </Button>
       </p>
       {isResending && (
         <Confirm

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { type Replay, replay } from "../../api/support";
+import { useExactNow } from "../../app/useNow";
 import { Confirm } from "../../design/Confirm";
 import { TextField } from "../../design/Controls";
 import { interpreted, readTime, TIME_EXAMPLES } from "../topic/typedTime";
@@ -13,12 +14,13 @@ interface ReplayProps {
 }
 
 export function ReplaySince({ of: { name, path }, onClose, onDone }: ReplayProps) {
-  const [{ typed, since }, setTime] = useState<{ typed: string; since: string | null }>({ typed: "", since: null });
+  const [typed, setTyped] = useState("");
+  const since = readTime(typed, useExactNow());
   return (
     <Confirm
       title={`Send the records of ${name} again`}
       action="Send again"
-      change={since === null ? null : replay(path, since)}
+      change={since === null ? "Enter a time or a duration." : replay(path, since)}
       onClose={onClose}
       onDone={(response) => onDone(replaySummary(response as Replay))}
     >
@@ -28,7 +30,7 @@ export function ReplaySince({ of: { name, path }, onClose, onDone }: ReplayProps
         hint={interpreted(since) ?? `A time, or a duration before now: ${TIME_EXAMPLES}`}
         isInvalid={typed !== "" && since === null}
         value={typed}
-        onChange={(text) => setTime({ typed: text, since: readTime(text, Date.now()) })}
+        onChange={setTyped}
       />
     </Confirm>
   );

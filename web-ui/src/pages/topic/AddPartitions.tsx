@@ -3,7 +3,7 @@ import { addPartitions } from "../../api/admin";
 import { recreated } from "../../api/plan";
 import type { TopicDetail } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, LOADING } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
 import { readInteger } from "../../format/numbers";
 
@@ -17,7 +17,13 @@ export function AddPartitions({ topic, onClose }: { topic: TopicDetail; onClose:
       title={`Add partitions to ${topic.name}`}
       onClose={onClose}
       action="Add partitions"
-      change={isSound && clusterId !== undefined ? addPartitions(clusterId, topic.name, wanted) : null}
+      change={
+        isSound && clusterId !== undefined
+          ? addPartitions(clusterId, topic.name, wanted)
+          : isSound
+            ? LOADING
+            : `Enter a number above ${topic.partitions}.`
+      }
       mismatch={(plan) => recreated(topic, plan)}
     >
       <Field

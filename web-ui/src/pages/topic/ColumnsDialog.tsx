@@ -34,7 +34,7 @@ export function ColumnsDialog({ known, chosen, onChange, onClose }: ColumnsDialo
   const listed = [...known, ...chosen.filter((field) => !known.includes(field))];
   const pointer = typed.trim() === "" ? "" : `/${typed.trim().replace(/^\//, "")}`;
   return (
-    <Dialog title="Columns" open onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>
+    <Dialog title="Columns" open holds="nothing" onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>
       {listed.length === 0 && <p className="soft">The records that are shown have no JSON fields.</p>}
       <ul className={styles.fields}>
         {listed.map((field) => (
@@ -67,7 +67,7 @@ export function ColumnsDialog({ known, chosen, onChange, onClose }: ColumnsDialo
           spellCheck={false}
           onChange={(event) => setTyped(event.target.value)}
         />
-        <Button type="submit" disabled={pointer === ""}>
+        <Button type="submit" disabledBecause={pointer === "" && "Enter a field."}>
           Add
         </Button>
       </form>

@@ -3,7 +3,7 @@ import { headersOf, type StoredRecord, viewOf } from "../../api/records";
 import { deleteKey, type TableTopic, writeKey } from "../../api/table";
 import { preview } from "../../decode/layout";
 import { bytesOf, PLAIN, read } from "../../decode/reading";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, UNCHANGED } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
 import { plural } from "../../format/numbers";
 import { addressOf, addressOfNew, editable, type NewKeyFormat } from "./tableKeys";
@@ -29,7 +29,8 @@ export function EditKey({ topic, record, onClose, onDone }: EditKeyProps) {
   const headers = record === null ? 0 : headersOf(record).length;
   const isChange = isDeleted || (before !== null && (record === null || value !== before));
   const change = () => {
-    if (key === null || !isChange) return null;
+    if (key === null) return "Enter a valid key.";
+    if (!isChange) return UNCHANGED;
     return isDeleted && record !== null ? deleteKey(topic, key, record) : writeKey(topic, key, value, record);
   };
   return (

@@ -57,7 +57,11 @@ export function EraseKeys({ topic, onClose }: { topic: TopicDetail; onClose: () 
       onClose={() => hasResult.current || onClose()}
       isDanger
       action={keys.length === 0 ? "Erase keys" : `Erase ${plural(keys.length, "key")}`}
-      change={clusterId === undefined || counted !== input ? null : eraseKeys(clusterId, topic.name, keys, format)}
+      change={
+        clusterId === undefined || counted !== input
+          ? "Count the records first."
+          : eraseKeys(clusterId, topic.name, keys, format)
+      }
       send={async (change, signal) => {
         const result = await scanning(change, setProgress, signal).finally(() => setProgress(null));
         hasResult.current = (result as Partial<Erasure>).erasure_id !== undefined;
@@ -77,7 +81,12 @@ export function EraseKeys({ topic, onClose }: { topic: TopicDetail; onClose: () 
             <Select label="Key format" value={format} options={FORMATS} onChange={setFormat} />
           </Field>
           <div>
-            <Button disabled={keys.length === 0 || counted === input} onClick={() => setCounted(input)}>
+            <Button
+              disabledBecause={
+                keys.length === 0 ? "Enter a key." : counted === input && "These keys are counted below."
+              }
+              onClick={() => setCounted(input)}
+            >
               Count records
             </Button>
           </div>
@@ -117,7 +126,7 @@ function Result(props: { topic: string; clusterId: string; started: Erasure; onC
     <Dialog
       title={`Erase keys from ${topic}`}
       open
-      isKept
+
       isRead
       onClose={onClose}
       notice={problem !== null && <ProblemNote problem={problem} />}

@@ -111,7 +111,7 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
       {note !== null && <span role="status">{note}</span>}
       <Menu
         label="Export"
-        disabled={shown?.length === 0}
+        disabledBecause={shown?.length === 0 && "No records"}
         items={(["jsonl", "csv", "rawCsv"] as const).map((format) => ({
           name: FORMATS[format].label,
           hint: `${FORMATS[format].content}, at most ${grouped(EXPORT_RECORDS_MAX)} records`,

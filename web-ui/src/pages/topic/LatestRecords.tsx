@@ -86,7 +86,7 @@ export function LatestRecords() {
         />
       )}
       {pages.hasNextPage && (
-        <Button look="quiet" onClick={() => void pages.fetchNextPage()} disabled={pages.isFetchingNextPage}>
+        <Button look="quiet" onClick={() => void pages.fetchNextPage()} isBusy={pages.isFetchingNextPage}>
           {pages.isFetchingNextPage ? "Reading …" : "More"}
         </Button>
       )}

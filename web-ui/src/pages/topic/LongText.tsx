@@ -63,7 +63,7 @@ export function LongText({ pieces, label, size, copied, isTable = false }: LongT
       {!isWhole && (
         <p>
           Only the beginning is shown.{" "}
-          <Button onClick={showAll} disabled={isContinued}>
+          <Button onClick={showAll} isBusy={isContinued}>
             {isContinued ? "Showing …" : `Show all (${size})`}
           </Button>
         </p>

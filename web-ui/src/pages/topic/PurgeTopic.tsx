@@ -2,7 +2,8 @@ import { useState } from "react";
 import { type DeletedRecords, deleteRecords, type RecordDeletion } from "../../api/recordDeletion";
 import type { TopicDetail } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
-import { Confirm } from "../../design/Confirm";
+import { useExactNow } from "../../app/useNow";
+import { Confirm, LOADING } from "../../design/Confirm";
 import { Field, Select } from "../../design/Controls";
 import { type Column, Table } from "../../design/Table";
 import { grouped, plural, readInteger } from "../../format/numbers";
@@ -50,8 +51,8 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
   const [until, setUntil] = useState<Until>("all");
   const [detail, setDetail] = useState("");
   const [partition, setPartition] = useState("");
-  const [openedMs] = useState(() => Date.now());
-  const before = firstKept(until, detail, openedMs);
+
+  const before = firstKept(until, detail, useExactNow());
   const partitions = [
     { value: "", name: "all partitions" },
     ...Object.keys(topic.partitionsById).map((id) => ({ value: id, name: `partition ${id}` })),
@@ -69,7 +70,9 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
       }
       change={
         clusterId === undefined || before === null
-          ? null
+          ? before === null
+            ? `Enter ${until === "time" ? "a time" : "an offset"}.`
+            : LOADING
           : deleteRecords(clusterId, topic.name, before, partition === "" ? null : Number(partition))
       }
       apply={({ position, records_count: count }) =>

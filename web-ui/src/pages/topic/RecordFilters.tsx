@@ -97,7 +97,7 @@ export function RecordFilters({ topic, partitions }: { topic: string; partitions
           {(shown.start !== "latest" || search.to !== undefined) && (
             <span className={styles.group}>
               <span>to</span>
-              <TimeField label="to" value={search.to} onChange={(to) => go({ to })} />
+              <TimeField label="to" start={search.from} value={search.to} onChange={(to) => go({ to })} />
             </span>
           )}
         </>

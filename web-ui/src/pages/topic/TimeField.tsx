@@ -7,11 +7,13 @@ interface TimeFieldProps {
   label: "from" | "to";
   /** The value as written in the URL. */
   value: string | undefined;
+  /** The start of the range that this field ends. */
+  start?: string | undefined;
   onChange: (value: string | undefined) => void;
 }
 
 /** A time that is typed in the page's display format, or chosen with a picker. */
-export function TimeField({ label, value, onChange }: TimeFieldProps) {
+export function TimeField({ label, value, start, onChange }: TimeFieldProps) {
   const [refused, setRefused] = useState<string | null>(null);
   const picker = useRef<HTMLInputElement>(null);
   const message = useId();
@@ -20,7 +22,7 @@ export function TimeField({ label, value, onChange }: TimeFieldProps) {
   const take = (typed: string) => {
     const text = typed.trim();
     if (text === shown) return setRefused(null);
-    const time = text === "" ? undefined : readTime(text, Date.now(), isEnd);
+    const time = text === "" ? undefined : readTime(text, Date.now(), isEnd, start);
     setRefused(time === null ? text : null);
     if (time !== null) onChange(time);
   };

@@ -5,7 +5,7 @@ import { recreated } from "../../api/plan";
 import type { TopicDetail } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { useNow } from "../../app/useNow";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, LOADING } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import { Menu } from "../../design/Menu";
 import { Fact, Facts } from "../../design/Panel";
@@ -232,7 +232,7 @@ function DeleteTopic({ topic, onClose }: { topic: TopicDetail; onClose: () => vo
       onClose={onClose}
       action="Delete topic"
       isDanger
-      change={clusterId === undefined ? null : deleteTopic(clusterId, topic.name)}
+      change={clusterId === undefined ? LOADING : deleteTopic(clusterId, topic.name)}
       isConfirmed={typed === topic.name}
       mismatch={(plan) => recreated(topic, plan)}
       command={taffrail("topic delete", [topic.name])}

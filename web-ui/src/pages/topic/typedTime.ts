@@ -16,8 +16,9 @@ export const TIME_EXAMPLES = "2026-12-23 21:04, 21:04 or 10m";
  * Converts a typed time for the API. Local times are converted here, because the gateway would read them as UTC. Null
  * if it is not a time.
  * @param isEnd whether it ends a range, in which case a date without a time includes that whole day
+ * @param start the start of that range, if it has one
  */
-export function readTime(typed: string, nowMs: number, isEnd = false): string | null {
+export function readTime(typed: string, nowMs: number, isEnd = false, start?: string): string | null {
   // The gateway accepts @ before a date, and would read the date as UTC.
   const text = typed.trim().replace(/^@(?=\d{4}-\d)/, "");
   if (FOR_THE_GATEWAY.test(text)) return text;
@@ -27,10 +28,10 @@ export function readTime(typed: string, nowMs: number, isEnd = false): string | 
   if (clock !== null) {
     const now = new Date(nowMs);
     const today = new Date(now.getFullYear(), now.getMonth(), now.getDate(), ...clock).getTime();
-    // A time of day that is still in the future refers to yesterday.
-    return iso(
-      today <= nowMs ? today : new Date(now.getFullYear(), now.getMonth(), now.getDate() - 1, ...clock).getTime(),
-    );
+    const yesterday = new Date(now.getFullYear(), now.getMonth(), now.getDate() - 1, ...clock).getTime();
+    // A time of day that is still in the future refers to yesterday, unless a range would then end before it starts.
+    const mayBeYesterday = !isEnd || (/^\d{4}-/.test(start ?? "") && Date.parse(start!) < yesterday);
+    return iso(today > nowMs && mayBeYesterday ? yesterday : today);
   }
   const local = LOCAL.exec(text);
   if (local === null) return null;

@@ -69,7 +69,11 @@ export function CreateTopic({ like = "", onClose }: { like?: string; onClose: ()
       title={like === "" ? "Create a topic" : `Create a topic like ${like}`}
       onClose={onClose}
       action="Create topic"
-      change={isSound ? createTopic(clusterId, name, partitionCount, replication, settings) : null}
+      change={
+        isSound
+          ? createTopic(clusterId, name, partitionCount, replication, settings)
+          : "Enter a name, and correct the marked fields."
+      }
       command={command}
       onDone={() => void navigate({ to: "/topics/$topic/records", params: { topic: name } })}
     >
@@ -137,7 +141,7 @@ function useModel(clusterId: string | undefined, name: string) {
     queryKey: ["definition", clusterId, name],
     queryFn: () => definitionOf(clusterId!, name),
     enabled: clusterId !== undefined && isThere,
-    staleTime: Infinity,
+    staleTime: "static",
     gcTime: 0,
   });
 }

@@ -23,7 +23,7 @@ export function ImportTopics({ onClose }: { onClose: () => void }) {
       action={(plan) =>
         plan === undefined || plan.data.length === 0 ? "Import" : `Import ${plural(plan.data.length, "topic")}`
       }
-      change={change}
+      change={change ?? "Select a file."}
       apply={(plan) => (plan.data.length === 0 ? null : change)}
       command={taffrail("topic import", [chosen?.name ?? "topics.json"])}
     >

@@ -4,7 +4,7 @@ import { abortTransaction } from "../../api/admin";
 import type { OpenTransaction, TransactionPage } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { useNow } from "../../app/useNow";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, LOADING } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import { Notice, PageHead, Panel } from "../../design/Panel";
 import { Pending } from "../../design/Pending";
@@ -144,7 +144,7 @@ export function Transactions() {
           onClose={() => setChosen(null)}
           action="Abort transaction"
           isDanger
-          change={clusterId === undefined ? null : abortTransaction(clusterId, chosen)}
+          change={clusterId === undefined ? LOADING : abortTransaction(clusterId, chosen)}
           mismatch={(plan) =>
             isSameTransaction(chosen, plan.targets[0])
               ? null

@@ -29,7 +29,7 @@ export function ChangeWebhook({
       title={`Change the webhook ${webhook.name}`}
       onClose={onClose}
       action="Save"
-      change={change === null ? null : changeWebhook(webhook, change)}
+      change={change === null ? "Change a field, and correct the marked ones." : changeWebhook(webhook, change)}
       mismatch={mismatch}
       isSecret={change?.headers !== undefined}
       command={webhookCommand(webhook, change)}

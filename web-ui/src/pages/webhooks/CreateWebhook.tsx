@@ -33,7 +33,7 @@ export function CreateWebhook({ onClose, onDone }: { onClose: () => void; onDone
       change={
         topic !== "" && name !== "" && definition.change !== null && configs !== null
           ? createWebhook({ topic, name }, definition.change, configs, keepsUnread)
-          : null
+          : "Enter a topic, a name and a URL, and correct the marked fields."
       }
       mismatch={({ targets: [webhook] }) =>
         webhook?.revision == null

@@ -10,7 +10,7 @@ export function SigningSecret({ name, secret, onClose }: { name: string; secret:
     <Dialog
       title={`Signing secret of ${name}`}
       open
-      isKept
+      holds="secret"
       onClose={onClose}
       footer={<Button onClick={onClose}>Close</Button>}
     >

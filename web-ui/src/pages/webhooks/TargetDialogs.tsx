@@ -28,7 +28,7 @@ export function CreateTarget({ webhook, onClose, onDone }: CreateProps) {
       action="Create target"
       change={
         key === "" || request.change === null || selection.change === null
-          ? null
+          ? "Enter a key and a URL, and correct the marked fields."
           : putTarget(targetPath(webhook, key), { ...request.change, ...selection.change })
       }
       mismatch={(plan) =>
@@ -76,7 +76,7 @@ export function ChangeTarget({
       action="Save"
       change={
         url === undefined || selection.change === null
-          ? null
+          ? "Enter a URL, and correct the marked fields."
           : putTarget(path, { ...(url !== shownUrl && { url }), ...headers, ...selection.change })
       }
       mismatch={(plan) => (exists(plan) ? null : "The target was deleted. Close this dialog.")}

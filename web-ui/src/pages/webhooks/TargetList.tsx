@@ -126,10 +126,14 @@ export function TargetList({ webhook }: { webhook: Webhook }) {
             Page {starts.length + 1}
             {page !== undefined && `${next === null ? ", the last" : ""}: ${plural(page.targets.length, "target")}`}
           </span>
-          <Button disabled={starts.length === 0} onClick={() => setStarts(starts.slice(0, -1))}>
+          <Button
+            repeats
+            disabledBecause={starts.length === 0 && "First page"}
+            onClick={() => setStarts(starts.slice(0, -1))}
+          >
             Previous
           </Button>
-          <Button disabled={next === null} onClick={() => setStarts([...starts, next!])}>
+          <Button repeats disabledBecause={next === null && "Last page"} onClick={() => setStarts([...starts, next!])}>
             Next
           </Button>
         </nav>

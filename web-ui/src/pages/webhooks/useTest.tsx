@@ -13,7 +13,7 @@ export function useTest(path: string): { button: ReactNode; result: ReactNode } 
   const { run, isRunning, problem, result } = useAction(() => sendTest(path).finally(refresh));
   return {
     button: (
-      <Button disabled={isRunning} onClick={() => run()}>
+      <Button isBusy={isRunning} onClick={() => run()}>
         {isRunning ? "Sending …" : "Send test"}
       </Button>
     ),

@@ -48,7 +48,7 @@ final class TopicLookup {
             return CompletableFuture.completedFuture(
                     CallResult.failure(
                             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                            "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
+                            "topic " + name + " does not exist"));
         }
         GroupSnapshot snapshot =
                 groups == null

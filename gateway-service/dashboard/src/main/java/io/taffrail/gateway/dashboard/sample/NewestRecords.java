@@ -72,8 +72,7 @@ public final class NewestRecords {
         TopicImage image = metadata.image().topic(topic);
         if (image == null) {
             return CallResult.failure(
-                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                    "topic " + topic + " does not exist: list the topics at /ui/v1/topics");
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic + " does not exist");
         }
         if (!permits.tryAcquire()) {
             return CallResult.failure(

@@ -88,8 +88,7 @@ public final class VolumeCounter {
     private static <T> CompletableFuture<CallResult<T>> unknownTopic(String name) {
         return CompletableFuture.completedFuture(
                 CallResult.failure(
-                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                        "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "topic " + name + " does not exist"));
     }
 
     private static List<TopicPartition> partitionsOf(TopicImage topic) {
