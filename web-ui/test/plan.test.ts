@@ -49,7 +49,7 @@ describe("a reassignment's plan", () => {
     const after = applied(even, moves);
     expect(held(after, 3)).toBe(0);
     expect(moves.flatMap((move) => move.removed)).toEqual([3, 3]);
-    expect(moves.reduce((sum, move) => sum + move.bytes, 0)).toBe(200);
+    expect(moves.reduce((sum, move) => sum + move.bytes!, 0)).toBe(200);
   });
 
   it("gives a new broker its share", () => {

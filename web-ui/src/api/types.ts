@@ -30,7 +30,8 @@ export type ProblemPage =
   | "topology"
   | "events"
   | "connectors"
-  | "security";
+  | "security"
+  | "settings";
 
 /** A problem. One with the level note needs no action. */
 export interface HealthProblem {
@@ -117,13 +118,15 @@ export interface ControllerNode {
   up: Maybe<boolean>;
 }
 
-export type BrokerState = "up" | "fenced" | "draining" | "stopping";
+export type BrokerState = "up" | "fenced" | "draining" | "stopping" | "unknown";
 
 export interface BrokerNode extends Throughput {
   host: Maybe<string>;
   port: Maybe<number>;
   rack: Maybe<string>;
   state: BrokerState;
+  /** Whether a drain is set, also while the broker is down. */
+  drained?: boolean;
   epoch: string;
   leaders: number;
   replicas: number;
@@ -163,7 +166,7 @@ export interface GatewayNode {
   host: Maybe<string>;
   port: Maybe<number>;
   httpUrl: Maybe<string>;
-  up: boolean;
+  up: Maybe<boolean>;
   coordinates: number;
   bytesInPerS?: number;
   bytesOutPerS?: number;

@@ -6,6 +6,7 @@ import { Segmented } from "../design/Controls";
 import { Shape } from "../design/Status";
 import { grouped } from "../format/numbers";
 import { useIsLost, useLive } from "../live/useLive";
+import { PageProblems } from "../pages/overview/PageProblems";
 import { mayOnCluster, useSession } from "../session/session";
 import { WhoIsIt } from "../session/WhoIsIt";
 import { ConnectionLost } from "./ConnectionLost";
@@ -127,6 +128,7 @@ export function Shell() {
         <StaleData />
         <div className={styles.page} data-stale={isLost}>
           <NetworkStrip listeners={overview.data?.openListeners ?? []} isKept={path === "/"} />
+          <PageProblems problems={overview.data?.health.details ?? []} />
           <Outlet />
         </div>
       </main>

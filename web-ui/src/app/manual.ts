@@ -29,7 +29,8 @@ export const BY_PATH: Sections = [
 ];
 
 export const BY_PROBLEM: Sections = [
-  [/^(nothing_works|broker_)/, "guides/troubleshooting.html#a-node-is-not-ready"],
+  [/^(nothing_works|broker_down)/, "guides/troubleshooting.html#a-node-does-not-start"],
+  [/^broker_/, "guides/troubleshooting.html#a-node-is-not-ready"],
   [/^partitions_offline/, "guides/recovery.html#offline-partition"],
   [/^(writes_refused|replicas_behind|disk_failed)/, "guides/recovery.html"],
   [/^disk_almost_full/, "guides/recovery.html#full-disk"],

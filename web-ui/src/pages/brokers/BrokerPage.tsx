@@ -76,7 +76,7 @@ export function BrokerPage() {
       </Empty>
     );
   const values = (name: string) => series.data?.series[`broker/${id}/${name}`] ?? [];
-  const isDraining = broker.state === "draining";
+  const isDraining = broker.drained === true || broker.state === "draining";
   const disks = Object.entries(broker.disks);
 
   return (
@@ -103,7 +103,9 @@ export function BrokerPage() {
       >
         <span>
           {brokerStateWords(broker.state)}
-          {broker.sinceMs != null && ` for ${duration(Math.max(0, nowMs - broker.sinceMs))}`}
+          {broker.sinceMs != null &&
+            broker.state !== "unknown" &&
+            ` for ${duration(Math.max(0, nowMs - broker.sinceMs))}`}
         </span>
         {broker.rack != null && <span>rack {broker.rack}</span>}
         {broker.host != null && (
@@ -113,7 +115,7 @@ export function BrokerPage() {
         )}
       </PageHead>
       <div className={styles.stack}>
-        {isDraining && (
+        {broker.state === "draining" && (
           <p className={styles.drain} role="status">
             <Shape signal={broker.leaders === 0 ? "ok" : "warn"} size={12} />
             {broker.leaders === 0

@@ -6,7 +6,7 @@ import { Pending } from "../../design/Pending";
 import { Status, Tag } from "../../design/Status";
 import { bytes, percent, plural } from "../../format/numbers";
 import type { Live } from "../../live/useLive";
-import { brokerSignal, brokerStateWords } from "../brokers/brokerSignal";
+import { brokerSignal, brokerStateWords, nodeSignal } from "../brokers/brokerSignal";
 import { throughputWords } from "../brokers/throughput";
 import { usedDisk } from "../brokers/usedDisk";
 import styles from "./Overview.module.css";
@@ -18,7 +18,7 @@ export function NodeStrip({ overview, nodes: live }: { overview: Overview; nodes
   return (
     <Panel
       title="Nodes"
-      note={`${counts.brokersUp} of ${plural(counts.brokers, "broker")} up, ${controllerWords(counts)}, ${plural(counts.gateways, "gateway")}`}
+      note={`${counts.brokersUp} of ${plural(counts.brokers, "broker")} ${quorum.leader == null ? "known to be up" : "up"}, ${controllerWords(overview)}, ${plural(counts.gateways, "gateway")}`}
       actions={<Link to="/topology">Topology</Link>}
       flush
     >
@@ -32,7 +32,7 @@ export function NodeStrip({ overview, nodes: live }: { overview: Overview; nodes
           {Object.entries(nodes.controllers).map(([id, controller]) => (
             <div key={id} className={styles.node}>
               <span>
-                <Status signal={controller.up == null ? "off" : controller.up ? "ok" : "bad"}>Controller {id}</Status>
+                <Status signal={nodeSignal(controller.up)}>Controller {id}</Status>
                 {controller.leader && <Tag tone="accent">leader</Tag>}
               </span>
               <small>{quorumWords(id, quorum)}</small>
@@ -41,7 +41,7 @@ export function NodeStrip({ overview, nodes: live }: { overview: Overview; nodes
           {Object.entries(nodes.gateways).map(([id, gateway]) => (
             <div key={id} className={styles.node}>
               <span>
-                <Status signal={gateway.up ? "ok" : "bad"}>Gateway {id}</Status>
+                <Status signal={nodeSignal(gateway.up)}>Gateway {id}</Status>
               </span>
               <small>{gateway.coordinates > 0 ? "group coordinator" : "not a group coordinator"}</small>
             </div>
@@ -52,13 +52,12 @@ export function NodeStrip({ overview, nodes: live }: { overview: Overview; nodes
   );
 }
 
-function controllerWords({ controllers, controllersUp }: Overview["counts"]): string {
-  return controllers === 0
-    ? "no controller is responding"
-    : `${controllersUp} of ${plural(controllers, "controller")} up`;
+function controllerWords({ counts: { controllers, controllersUp }, quorum }: Overview): string {
+  return quorum.leader == null ? "no active controller" : `${controllersUp} of ${plural(controllers, "controller")} up`;
 }
 
 function quorumWords(id: string, quorum: Overview["quorum"]): string {
+  if (quorum.leader == null) return "state unknown";
   const lag = quorum.voters[id]?.lagRecords;
   const behind = lag == null ? "" : lag === 0 ? ", in sync" : `, lag ${plural(lag, "entry", "entries")}`;
   return `term ${quorum.term}${behind}`;

@@ -54,6 +54,8 @@ export function Overview() {
   // Only an active controller notices that a replica has failed.
   const measured = (value: number) => (quorum.leader == null && value === 0 ? null : value);
 
+  const worstLag = highest([newest(values("worst_lag_seconds")), ...worstLags.map((lag) => lag.seconds)]);
+  const areAllMeasured = measured(counts.offline) === 0 && counts.groups != null;
   return (
     <div className={styles.page}>
       <section className={styles.health} data-level={health.level}>
@@ -120,7 +122,7 @@ export function Overview() {
         />
         <Tile
           name="Highest consumer lag"
-          value={seconds(highest([newest(values("worst_lag_seconds")), ...worstLags.map((lag) => lag.seconds)]))}
+          value={seconds(worstLag === 0 && !areAllMeasured ? null : worstLag)}
           values={values("worst_lag_seconds")}
           colour="var(--series-3)"
         />
@@ -164,7 +166,7 @@ export function Overview() {
           flush
         >
           {(counts.groups == null || counts.groups > MEASURED_GROUPS_MAX) && <GroupsNotMeasured />}
-          {counts.groups != null && <WorstLags lags={worstLags} hasOffline={counts.offline !== 0} />}
+          {counts.groups != null && <WorstLags lags={worstLags} hasOffline={measured(counts.offline) !== 0} />}
         </Panel>
       </div>
 

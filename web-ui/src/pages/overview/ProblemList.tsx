@@ -5,6 +5,7 @@ import { useNow } from "../../app/useNow";
 import { Shape } from "../../design/Status";
 import { clock, dateTime, day } from "../../format/times";
 import styles from "./ProblemList.module.css";
+import { placeOf } from "./problemPlace";
 
 const TICK_MS = 60_000;
 
@@ -41,45 +42,7 @@ export function ProblemList({ problems, isLinked = true }: { problems: HealthPro
   );
 }
 
-function PageLink({ problem: { page, name } }: { problem: HealthProblem }) {
-  const about = name ?? "";
-  if (page === "broker")
-    return (
-      <Link to="/brokers/$broker" params={{ broker: about }}>
-        Broker {about}
-      </Link>
-    );
-  if (page === "group")
-    return (
-      <Link to="/groups/$group" params={{ group: about }}>
-        Group {about}
-      </Link>
-    );
-  if (page === "topic")
-    return (
-      <Link to="/topics/$topic/partitions" params={{ topic: about }}>
-        Topic {about}
-      </Link>
-    );
-  if (page === "scheduled")
-    return (
-      <Link to="/topics/$topic/scheduled" params={{ topic: about }}>
-        Pending records
-      </Link>
-    );
-  if (page === "inbound") return <Link to="/inbound">Inbound endpoints</Link>;
-  if (page === "mirror") return <Link to="/mirror">Mirror</Link>;
-  if (page === "security") return <Link to="/security">Security</Link>;
-  if (page === "connectors") return <Link to="/connectors">Connectors</Link>;
-  if (page === "queues")
-    return about.startsWith("webhook:") ? <Link to="/webhooks">Webhooks</Link> : <Link to="/queues">Queues</Link>;
-  if (page === "groups")
-    return (
-      <Link to="/groups" search={{ sort: "seconds", order: "desc" }}>
-        All groups
-      </Link>
-    );
-  if (page === "topics") return <Link to="/topics">All topics</Link>;
-  if (page === "brokers") return <Link to="/brokers">All brokers</Link>;
-  return page === "topology" ? <Link to="/topology">Topology</Link> : <Link to="/events">Events</Link>;
+function PageLink({ problem }: { problem: HealthProblem }) {
+  const { label, link } = placeOf(problem);
+  return <Link {...link}>{label}</Link>;
 }

@@ -119,7 +119,10 @@ function TopicChoice({ chosen }: { chosen: string | undefined }) {
   );
 }
 
-const toCopy = (moves: PlannedMove[]) => bytes(moves.reduce((sum, move) => sum + move.bytes, 0));
+const toCopy = (moves: PlannedMove[]) =>
+  moves.some((move) => move.bytes === null)
+    ? "an unknown amount"
+    : bytes(moves.reduce((sum, move) => sum + (move.bytes ?? 0), 0));
 
 function Planner({ topic: name, clusterId }: { topic: string; clusterId: string | undefined }) {
   const topic = useLive<TopicDetail>("topic", { name });

@@ -2,12 +2,13 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { reassign, type Reassignment, reassignments, type ReassignmentTarget } from "../../api/admin";
 import type { Plan } from "../../api/plan";
-import type { TopicDetail } from "../../api/types";
+import type { Nodes, TopicDetail } from "../../api/types";
 import { Bar } from "../../design/Bar";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import { Empty, Panel } from "../../design/Panel";
 import { Pending } from "../../design/Pending";
+import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
 import { useLive } from "../../live/useLive";
@@ -109,6 +110,10 @@ export function UnderWay({ clusterId }: { clusterId: string }) {
 function Progress({ move }: { move: Reassignment }) {
   const topic = useLive<TopicDetail>("topic", { name: move.topic_name });
   const partition = topic.data?.partitionsById[move.partition_id];
+  const nodes = useLive<Nodes>("nodes");
+  const needed = partition !== undefined && partition.leader == null ? partition.replicas : move.adding_replicas;
+  const awaited = needed.filter((id) => nodes.data?.brokers[id]?.state === "fenced");
+  if (awaited.length > 0) return <Status signal="warn">waits for broker {awaited.join(", ")}</Status>;
   if (partition === undefined || partition.endOffset == null) return <span className="soft">–</span>;
   const held = Number(BigInt(partition.endOffset) - BigInt(partition.startOffset ?? 0));
   const lacks = Math.max(0, ...move.adding_replicas.map((id) => Number(partition.replicaLag?.[id]?.records ?? held)));

@@ -14,8 +14,8 @@ export interface PlannedMove {
   after: number[];
   added: number[];
   removed: number[];
-  /** The bytes that the added replicas must fetch. */
-  bytes: number;
+  /** The bytes that the added replicas must fetch; null if the partition's size is unknown. */
+  bytes: number | null;
 }
 
 type Brokers = Record<string, Pick<BrokerNode, "rack" | "replicas" | "state">>;
@@ -133,7 +133,7 @@ function moveOf(id: number, partition: Partition, after: number[]): PlannedMove 
     after,
     added,
     removed,
-    bytes: added.length * (partition.sizeBytes ?? 0),
+    bytes: added.length === 0 ? 0 : partition.sizeBytes == null ? null : added.length * partition.sizeBytes,
   };
 }
 

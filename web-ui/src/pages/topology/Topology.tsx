@@ -6,7 +6,7 @@ import { Pending } from "../../design/Pending";
 import type { Signal } from "../../design/Status";
 import { plural } from "../../format/numbers";
 import { useLive } from "../../live/useLive";
-import { brokerSignal, brokerStateWords } from "../brokers/brokerSignal";
+import { brokerSignal, brokerStateWords, nodeSignal } from "../brokers/brokerSignal";
 import { throughputWords } from "../brokers/throughput";
 import { band, type Box, curve, layout } from "./layout";
 import styles from "./Topology.module.css";
@@ -108,7 +108,7 @@ function Picture({ nodes }: { nodes: Nodes }) {
       {gateways.map((box) => {
         const gateway = nodes.gateways[box.id]!;
         return (
-          <Card key={box.id} box={box} signal={gateway.up ? "ok" : "bad"} title={`Gateway ${box.id}`} tag={null}>
+          <Card key={box.id} box={box} signal={nodeSignal(gateway.up)} title={`Gateway ${box.id}`} tag={null}>
             {gateway.coordinates > 0 ? "group coordinator" : "not a group coordinator"}
             {gateway.httpUrl?.replace(/^https?:\/\//, "") ?? gateway.host ?? ""}
           </Card>
@@ -120,11 +120,11 @@ function Picture({ nodes }: { nodes: Nodes }) {
           <Card
             key={box.id}
             box={box}
-            signal={controller.up == null ? "off" : controller.up ? "ok" : "bad"}
+            signal={nodeSignal(controller.up)}
             title={`Controller ${box.id}`}
             tag={controller.leader ? "leader" : null}
           >
-            {`term ${controller.term}`}
+            {leader === undefined ? "state unknown" : `term ${controller.term}`}
             {controller.host == null ? "single controller" : `${controller.host}:${controller.port}`}
           </Card>
         );

@@ -117,7 +117,8 @@ public record Effect(String text, boolean isLoss) {
      */
     public static Effect ofExpiry(String topic, List<@Nullable Long> records) {
         return note(
-                "Older than the new retention in %s now: %s.".formatted(topic, records(records)));
+                "Older than the new retention in %s now: %s. A record is deleted with its segment, up to segment.ms (7 days by default) after it has expired. A purge deletes it at once."
+                        .formatted(topic, records(records)));
     }
 
     /**

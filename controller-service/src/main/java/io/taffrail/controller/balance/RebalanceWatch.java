@@ -45,16 +45,26 @@ public final class RebalanceWatch implements MetadataLog.Listener {
     private int term;
     private long submittingMs;
 
+    /** The history attributes the last steps of a rebalance to the user who started it. */
+    private volatile String author = PRINCIPAL;
+
     public RebalanceWatch(MetadataLog log, Loop loop) {
         this.log = log;
         this.loop = loop;
     }
 
     @Override
-    public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {}
+    public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {
+        RebalanceState state = RebalanceState.of(after);
+        if (state != null && !state.equals(RebalanceState.of(before))) {
+            author = entry.principal();
+        }
+    }
 
     @Override
-    public void onSnapshot(MetadataImage image) {}
+    public void onSnapshot(MetadataImage image) {
+        author = PRINCIPAL;
+    }
 
     @Override
     public void onLeadership(boolean isLeader) {
@@ -98,15 +108,15 @@ public final class RebalanceWatch implements MetadataLog.Listener {
         if (state == null) {
             return RebalanceRules.unregistration(image)
                     .map(this::remove)
-                    .orElseGet(() -> propose(List.of()));
+                    .orElseGet(() -> propose(List.of(), PRINCIPAL));
         }
         boolean mayFinish = state.isSubmitted() || submittingMs > SUBMISSION_MS_MAX;
-        return propose(mayFinish ? RebalanceRules.finish(image, state) : List.of());
+        return propose(mayFinish ? RebalanceRules.finish(image, state) : List.of(), author);
     }
 
     private CompletableFuture<CommandReply> adaptDefaults() {
         Map<String, String> before = log.image().configs(ClusterSettings.DEFAULTS);
-        return propose(DefaultReplicasRules.defaults(log.image()))
+        return propose(DefaultReplicasRules.defaults(log.image()), PRINCIPAL)
                 .thenApply(reply -> {
                     Map<String, String> after = log.image().configs(ClusterSettings.DEFAULTS);
                     if (!after.equals(before)) {
@@ -117,14 +127,15 @@ public final class RebalanceWatch implements MetadataLog.Listener {
     }
 
     /** Stops at the first rejection. */
-    private CompletableFuture<CommandReply> propose(List<ControllerCommand> commands) {
+    private CompletableFuture<CommandReply> propose(
+            List<ControllerCommand> commands, String principal) {
         CompletableFuture<CommandReply> last = CompletableFuture.completedFuture(new Accepted());
         for (ControllerCommand command : commands) {
             last =
                     last.thenCompose(reply ->
                             reply instanceof Rejected
                                     ? CompletableFuture.completedFuture(reply)
-                                    : log.propose(command, PRINCIPAL));
+                                    : log.propose(command, principal));
         }
         return last;
     }

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
@@ -177,12 +179,25 @@ public final class ReassignmentsController {
     private Plan plan(List<Move> moves, List<Outcome> outcomes) {
         Map<TopicPartition, @Nullable List<Integer>> after = new HashMap<>();
         moves.forEach(move -> after.putIfAbsent(move.partition(), move.replicas()));
+        Set<TopicPartition> rejected =
+                outcomes.stream()
+                        .filter(each -> each.error() != null)
+                        .map(Outcome::partition)
+                        .collect(Collectors.toSet());
         return PartitionResults.plan(
-                "reassign_partitions",
-                cluster.image(),
-                outcomes,
-                (name, now) ->
-                        Plan.target("before", now.targetReplicas(), "after", after.get(name)));
+                        "reassign_partitions",
+                        cluster.image(),
+                        outcomes,
+                        (name, now) ->
+                                Plan.target(
+                                        "before", now.targetReplicas(), "after", after.get(name)))
+                .withEffects(() ->
+                        MoveEffects.of(
+                                moves.stream()
+                                        .filter(move -> !rejected.contains(move.partition()))
+                                        .toList(),
+                                cluster.image(),
+                                cluster.configs()));
     }
 
     private static boolean isApplied(MetadataImage image, Move move) {

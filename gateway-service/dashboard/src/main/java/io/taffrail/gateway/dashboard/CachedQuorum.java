@@ -6,6 +6,7 @@ import io.taffrail.gateway.clusterclient.ClusterOperations.Voter;
 import io.taffrail.gateway.dashboard.ClusterViews.Controller;
 import io.taffrail.gateway.dashboard.ClusterViews.Quorum;
 import io.taffrail.kernel.runtime.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -17,11 +18,12 @@ final class CachedQuorum {
 
     private static final long AGE_MS_MAX = 900;
 
-    private static final long SILENCE_MS_MAX = 5_000;
+    private static final long UNWATCHED_AGE_MS_MAX = 5_000;
 
     private final ClusterOperations operations;
     private final Clock clock;
     private volatile @Nullable Known known;
+    private volatile @Nullable QuorumResponse last;
 
     private record Known(CompletableFuture<QuorumResponse> response, long requestedMs) {}
 
@@ -29,15 +31,24 @@ final class CachedQuorum {
      * The active controller's response.
      *
      * @param quorum null if there was no response
+     * @param lastVoters those of the last response, if there was none now
      */
-    record QuorumResponse(ClusterOperations.@Nullable Quorum quorum) {
+    record QuorumResponse(ClusterOperations.@Nullable Quorum quorum, List<Voter> lastVoters) {
+
+        QuorumResponse(ClusterOperations.@Nullable Quorum quorum) {
+            this(quorum, List.of());
+        }
+
+        List<Voter> voters() {
+            return quorum == null ? lastVoters : quorum.voters();
+        }
 
         boolean hasLeader() {
             return quorum != null && quorum.leaderId() >= 0;
         }
 
         int controllers() {
-            return quorum == null ? 0 : quorum.voters().size();
+            return voters().size();
         }
 
         int controllersUp() {
@@ -69,17 +80,17 @@ final class CachedQuorum {
         Map<Integer, Controller> controllerViews() {
             Map<Integer, Controller> views = new TreeMap<>();
             ClusterOperations.Quorum reported = quorum;
-            if (reported != null) {
-                for (Voter voter : reported.voters()) {
-                    views.put(
-                            voter.id(),
-                            new Controller(
-                                    voter.host(),
-                                    voter.port(),
-                                    voter.id() == reported.leaderId(),
-                                    reported.leaderEpoch(),
-                                    reported.isUp(voter)));
-                }
+            for (Voter voter : voters()) {
+                views.put(
+                        voter.id(),
+                        reported == null
+                                ? new Controller(voter.host(), voter.port(), false, 0, null)
+                                : new Controller(
+                                        voter.host(),
+                                        voter.port(),
+                                        voter.id() == reported.leaderId(),
+                                        reported.leaderEpoch(),
+                                        reported.isUp(voter)));
             }
             return views;
         }
@@ -90,21 +101,28 @@ final class CachedQuorum {
         this.clock = clock;
     }
 
-    /** The last response while it is fresh; null if no page has requested it recently. */
+    /** The last response, or null before the first. Calling it regularly keeps it recent. */
     @Nullable QuorumResponse last() {
-        Known last = known;
-        boolean isFresh = last != null && clock.stopwatchMs() - last.requestedMs <= SILENCE_MS_MAX;
-        return last != null && isFresh ? last.response.getNow(null) : null;
+        var _ = notOlderThan(UNWATCHED_AGE_MS_MAX);
+        return last;
     }
 
     CompletableFuture<QuorumResponse> newest() {
-        Known last = known;
+        return notOlderThan(AGE_MS_MAX);
+    }
+
+    private CompletableFuture<QuorumResponse> notOlderThan(long ageMs) {
+        Known running = known;
         long nowMs = clock.stopwatchMs();
         boolean isGood =
-                last != null && (!last.response.isDone() || nowMs - last.requestedMs <= AGE_MS_MAX);
-        if (last != null && isGood) {
-            return last.response;
+                running != null
+                        && (!running.response.isDone() || nowMs - running.requestedMs <= ageMs);
+        if (running != null && isGood) {
+            return running.response;
         }
+        var silence =
+                new QuorumResponse(
+                        null, last instanceof QuorumResponse before ? before.voters() : List.of());
         CompletableFuture<QuorumResponse> response =
                 operations
                         .describeQuorum()
@@ -113,11 +131,10 @@ final class CachedQuorum {
                                                 instanceof
                                                 CallResult.Success<ClusterOperations.Quorum> given
                                         ? new QuorumResponse(given.value())
-                                        : new QuorumResponse(null))
+                                        : silence)
                         .completeOnTimeout(
-                                new QuorumResponse(null),
-                                Dashboard.CONTROLLER_MS_MAX,
-                                TimeUnit.MILLISECONDS);
+                                silence, Dashboard.CONTROLLER_MS_MAX, TimeUnit.MILLISECONDS)
+                        .thenApply(each -> last = each);
         known = new Known(response, nowMs);
         return response;
     }

@@ -5,9 +5,15 @@ import io.taffrail.gateway.dashboard.ClusterViews.Controller;
 import io.taffrail.gateway.dashboard.ClusterViews.Disk;
 import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.Finding.Page;
+import io.taffrail.kernel.balance.JoinedNode;
+import io.taffrail.kernel.balance.ReplicationDefaults;
+import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ClusterSettings;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.plan.Effect;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.RejectedWrites;
 import java.util.ArrayList;
@@ -39,7 +45,7 @@ final class ClusterFindings {
      * @param down registered brokers that are down
      * @param responding live brokers that have just responded to this gateway
      * @param unresponsive live brokers that do not respond to this gateway
-     * @param quorum null until a page has requested it
+     * @param quorum null until it is known
      * @param rejected the writes that each broker is currently rejecting
      * @param compactions the compaction status of each broker
      * @param strays the number of stray logs on each broker
@@ -136,7 +142,10 @@ final class ClusterFindings {
                             Page.of("brokers")));
         }
         var image = facts.tally().image();
-        if (image.nodes().stream().filter(node -> node.role() == NodeRole.BROKER).count() < 2) {
+        int brokers =
+                (int) image.nodes().stream().filter(node -> node.role() == NodeRole.BROKER).count();
+        unusableDefaults(brokers);
+        if (brokers < 2) {
             return;
         }
         for (var override : ClusterSettings.overrides(image)) {
@@ -150,6 +159,33 @@ final class ClusterFindings {
                             "The value that applies to a partition depends on its brokers.",
                             override.remedy(),
                             Page.of("broker", override.broker())));
+        }
+    }
+
+    private void unusableDefaults(int brokers) {
+        var configs = EffectiveConfigs.ofCluster(facts.tally().image());
+        for (String name :
+                List.of(
+                        BrokerConfigs.DEFAULT_REPLICATION_FACTOR,
+                        TopicConfigs.MIN_INSYNC_REPLICAS)) {
+            if (brokers > 0 && ReplicationDefaults.loweredTo(configs, brokers).containsKey(name)) {
+                String what =
+                        "%s is %d, but the cluster has %s"
+                                .formatted(
+                                        name,
+                                        configs.brokerInt(name),
+                                        Effect.count(brokers, "broker"));
+                found.add(
+                        Finding.of(
+                                Impact.SETTINGS_UNUSABLE,
+                                "unusable/" + name,
+                                what,
+                                what,
+                                null,
+                                "A topic cannot be created unless it names a lower replication factor.",
+                                "Add brokers, or set it to at most %d.".formatted(brokers),
+                                Page.of("settings")));
+            }
         }
     }
 
@@ -169,7 +205,7 @@ final class ClusterFindings {
                             null,
                             capitalized(records)
                                     + ". Topics and settings cannot be changed, and the partitions of a failed broker get no new leader.",
-                            "Start the controllers: a majority must be up and reachable.",
+                            controllersToStart(quorum) + ": a majority must be up and reachable.",
                             Page.of("topology")));
             return;
         }
@@ -184,6 +220,25 @@ final class ClusterFindings {
                         Page.of("topology"));
             }
         }
+    }
+
+    /** A joined node's controller is in the process of its broker. */
+    private String controllersToStart(QuorumResponse quorum) {
+        var image = facts.tally().image();
+        List<String> suspects =
+                quorum.voters().stream()
+                        .filter(each -> each.host() != null)
+                        .filter(each ->
+                                JoinedNode.brokerAt(image, each.host(), each.port())
+                                        .filter(facts.responding()::contains)
+                                        .isEmpty())
+                        .map(each -> "%d (%s:%d)".formatted(each.id(), each.host(), each.port()))
+                        .toList();
+        return suspects.isEmpty()
+                ? "Start the controllers"
+                : "Check and start "
+                        + (suspects.size() == 1 ? "controller " : "controllers ")
+                        + String.join(", ", suspects);
     }
 
     private void partitions() {

@@ -102,7 +102,7 @@ record ClusterViewBuilder(
     }
 
     /**
-     * @param knownQuorum the state of the controllers; null until a page has requested it
+     * @param knownQuorum the state of the controllers; null until it is known
      */
     Diagnosis diagnosis(@Nullable QuorumResponse knownQuorum) {
         return diagnosis(knownQuorum, _ -> true);
@@ -123,7 +123,7 @@ record ClusterViewBuilder(
                     down.add(node.id());
                 } else if (sample == null && states.isSettled(node, now)) {
                     silent.add(node.id());
-                } else if (sample != null && now.stopwatchMs() - sample.atMs() <= RESPONDING_MS) {
+                } else if (isResponding(node)) {
                     responding.add(node.id());
                 }
             }
@@ -194,7 +194,10 @@ record ClusterViewBuilder(
                 (int) image.nodes().stream().filter(node -> node.role() == NodeRole.BROKER).count();
         return new Counts(
                 registered,
-                image.brokers().size(),
+                (int)
+                        image.brokers().stream()
+                                .filter(node -> quorum.hasLeader() || isResponding(node))
+                                .count(),
                 quorum.controllers(),
                 quorum.controllersUp(),
                 image.gateways().size(),
@@ -229,6 +232,21 @@ record ClusterViewBuilder(
         return BrokerConfigs.isDraining(image, node.id()) ? "draining" : "up";
     }
 
+    private boolean isResponding(NodeImage broker) {
+        return brokers.of(broker.id()) instanceof BrokerSample sample
+                && now.stopwatchMs() - sample.atMs() <= RESPONDING_MS;
+    }
+
+    /** Only an active controller notices that a node has stopped. */
+    private String knownState(NodeImage broker) {
+        boolean isKnown =
+                broker.fenced()
+                        || (quorum.hasLeader()
+                                ? brokers.of(broker.id()) != null || !states.isSettled(broker, now)
+                                : isResponding(broker));
+        return isKnown ? state(tally.image(), broker) : "unknown";
+    }
+
     private Broker broker(NodeImage node) {
         BrokerSample sample = brokers.of(node.id());
         Throughput rates = Throughput.of(sample == null ? null : sample.rates());
@@ -237,7 +255,8 @@ record ClusterViewBuilder(
                 endpoint == null ? null : endpoint.host(),
                 endpoint == null ? null : endpoint.port(),
                 node.rack(),
-                state(tally.image(), node),
+                knownState(node),
+                BrokerConfigs.isDraining(tally.image(), node.id()),
                 Long.toString(node.epoch()),
                 tally.leaders().getOrDefault(node.id(), 0),
                 tally.replicas().getOrDefault(node.id(), 0),
@@ -255,7 +274,7 @@ record ClusterViewBuilder(
                 kafka == null ? null : kafka.host(),
                 kafka == null ? null : kafka.port(),
                 http == null ? null : "http://" + http.host() + ":" + http.port(),
-                node.isActive(),
+                quorum.hasLeader() || !node.isActive() ? Boolean.valueOf(node.isActive()) : null,
                 tally.coordinated().getOrDefault(node.id(), 0));
     }
 

@@ -171,7 +171,9 @@ public final class ClusterViews {
             @Nullable Boolean up) {}
 
     /**
-     * @param state up, fenced, draining or stopping
+     * @param state up, fenced, draining, stopping, or unknown if it does not respond to this
+     *     gateway
+     * @param drained whether a drain is set, also while it is down
      * @param epoch the broker epoch, which is the metadata log index of its registration
      * @param leaders the number of partitions that it leads
      * @param replicas the number of replicas that it hosts
@@ -183,6 +185,7 @@ public final class ClusterViews {
             @Nullable Integer port,
             @Nullable String rack,
             String state,
+            boolean drained,
             String epoch,
             int leaders,
             int replicas,
@@ -200,6 +203,6 @@ public final class ClusterViews {
             @Nullable String host,
             @Nullable Integer port,
             @Nullable String httpUrl,
-            boolean up,
+            @Nullable Boolean up,
             int coordinates) {}
 }

@@ -64,6 +64,7 @@ public final class Dashboard {
 
     private final ClusterMetadata metadata;
     private final ClusterHistory history;
+
     private final Clock clock;
     private final BrokerPolls brokers;
     private final CachedQuorum quorum;
@@ -115,7 +116,7 @@ public final class Dashboard {
         this.others = others;
         this.mirrors = mirrors;
         this.metadata = sources.metadata();
-        this.history = sources.history();
+        this.history = new SearchedHistory(sources.history());
         this.clock = clock;
         this.brokers = new BrokerPolls(sources.brokers(), metadata, clock);
         this.quorum = new CachedQuorum(sources.operations(), clock);

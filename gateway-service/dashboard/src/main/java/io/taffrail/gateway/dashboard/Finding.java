@@ -35,6 +35,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         NOT_COMPACTED("warn"),
         STRAY_LOGS("warn"),
         SETTINGS_DIFFER("warn"),
+        SETTINGS_UNUSABLE("warn"),
         RULE_WITHOUT_EFFECT("warn"),
         RESTORE_UNFINISHED("warn"),
         RETENTION_PAUSED("warn"),

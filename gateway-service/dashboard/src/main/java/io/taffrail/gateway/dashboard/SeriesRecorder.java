@@ -45,7 +45,7 @@ final class SeriesRecorder {
                     store.offer(name + "bytes_in", sample.bytesInPerS(), sample.isActive(), false);
                 });
         if (snapshot != null && now.msSince(snapshot.at()) <= GROUPS_AGE_MS_MAX) {
-            groups(snapshot);
+            groups(snapshot, tally.offline() == 0);
         }
         store.end();
     }
@@ -78,9 +78,12 @@ final class SeriesRecorder {
         }
     }
 
-    void groups(GroupSnapshot snapshot) {
+    /**
+     * @param areAllOnline if not, the groups of an offline coordinator partition are missing
+     */
+    void groups(GroupSnapshot snapshot, boolean areAllOnline) {
         double worst = 0;
-        boolean isKnown = true;
+        boolean isKnown = areAllOnline;
         int seen = 0;
         for (GroupEntry group : snapshot.groups().values()) {
             // The groups beyond the limit are never measured, and must not blank the chart.

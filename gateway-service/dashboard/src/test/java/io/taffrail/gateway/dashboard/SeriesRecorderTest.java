@@ -14,7 +14,7 @@ class SeriesRecorderTest {
 
     private final TimeSeriesStore store = new TimeSeriesStore();
 
-    private void record(Listed... withoutStatus) {
+    private void record(boolean areAllOnline, Listed... withoutStatus) {
         store.begin(1_000);
         new SeriesRecorder(store)
                 .groups(
@@ -26,21 +26,28 @@ class SeriesRecorderTest {
                                 Set.of(),
                                 List.of(),
                                 _ -> false,
-                                new Moment(1_000, 0)));
+                                new Moment(1_000, 0)),
+                        areAllOnline);
         store.end();
     }
 
     @Test
     void aGroupWhoseCoordinatorDoesNotRespondLeavesAGapInTheHighestLag() {
-        record(new Listed("billing", "Stable", "classic", "consumer"));
+        record(true, new Listed("billing", "Stable", "classic", "consumer"));
+
+        assertThat(store.names()).isEmpty();
+    }
+
+    @Test
+    void anOfflinePartitionLeavesAGapToo() {
+        record(false);
 
         assertThat(store.names()).isEmpty();
     }
 
     @Test
     void aClusterWithoutGroupsHasAKnownLag() {
-        record();
-
+        record(true);
         assertThat(store.names()).containsExactly("worst_lag_seconds");
     }
 }

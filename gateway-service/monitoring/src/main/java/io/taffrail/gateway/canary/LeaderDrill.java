@@ -162,12 +162,15 @@ public final class LeaderDrill {
     private static Rejection noOtherLeader(PartitionImage partition) {
         return new Rejection(
                 ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-                "%s has replicas %s, in-sync replicas %s and leader %d: the test needs another in-sync replica on a broker that is up and not drained"
+                "%s has replicas %s, in-sync replicas %s and leader %d: the test needs another in-sync replica on a broker that is up and not drained. %s"
                         .formatted(
                                 CanaryRecords.PARTITION,
                                 partition.replicas(),
                                 partition.isr(),
-                                partition.leader()));
+                                partition.leader(),
+                                partition.replicas().size() == 1
+                                        ? "With two or more brokers, add a replica with `taffrail cluster rebalance --replication-factor 2`"
+                                        : "Start the other brokers or end their drain, and wait until they are in sync"));
     }
 
     private CallResult<DrillReport> measure(

@@ -329,6 +329,21 @@ class DashboardApiTest {
         assertThat(next.at("/more").asBoolean()).isFalse();
     }
 
+    @Test
+    void aSearchOfEventsFindsTheirTextAndLaterOnes() throws Exception {
+        String query = "/ui/v1/events?q=Broker%2077%20went";
+        gateway.history().add("NODE_FENCED", "NODE", "77", null, null, null);
+        for (int i = 0; i < 2_500; i++) {
+            gateway.history().add("NODE_UNFENCED", "NODE", "77", null, null, null);
+        }
+        assertThat(get(query).at("/items")).hasSize(1);
+
+        gateway.history().add("NODE_FENCED", "NODE", "77", null, null, null);
+
+        assertThat(get(query).at("/items").findValuesAsString("text"))
+                .containsExactly("Broker 77 went down", "Broker 77 went down");
+    }
+
     /**
      * Reports twice as many bytes out as in, so that the two rates are distinguishable and exact.
      */
