@@ -85,3 +85,9 @@ test("a rate that is not positive is not sent as no limit", () => {
   for (const rate of ["0", "-1", "1,5", "fast", "Infinity"])
     expect(selectionChange(empty, { filter: "", rate })).toBeNull();
 });
+
+test("a queue with dead letters is not green", () => {
+  const waiting = { ...empty, dead_letters_waiting: 2300 };
+  expect(stateOf(waiting, [{ type: "dead_letters_waiting" }])).toEqual({ signal: "warn", words: "dead letters" });
+  expect(stateOf(waiting).signal).toBe("off");
+});

@@ -1,16 +1,24 @@
 import { expect, test } from "vitest";
 import { targetPath } from "../src/api/targets";
 import { readHeaders } from "../src/pages/webhooks/headerLines";
-import { pending, resultOf, targetCounts, webhookSignal } from "../src/pages/webhooks/webhookState";
+import { pending, resultOf, targetCounts, webhookStatus } from "../src/pages/webhooks/webhookState";
 
-const queue = { ready: 1, in_flight: 2, delayed: 3, blocked: 4, accepted: 50, dead_lettered: 60 };
+const queue = { ready: 1, in_flight: 2, delayed: 3, blocked: 4, accepted: 50, dead_lettered: 60, paused: false };
 
 test("pending records are unknown unless every count is known", () => {
   expect([queue, { ...queue, delayed: null }, null].map((each) => pending({ queue: each }))).toEqual([10, null, null]);
 });
 
-test("an active webhook whose latest request failed is a warning", () => {
-  expect([null, "status 500"].map((problem) => webhookSignal({ state: "active", problem }))).toEqual(["ok", "warn"]);
+test("every way in which a receiver fails counts as failing", () => {
+  const failing = [
+    { state: "active", problem: "status 404" },
+    { state: "paused", problem: "status 410" },
+    { state: "probing", problem: "connection refused" },
+    { state: "active", problem: null, failing_record: { partition: 0, offset: 1, since: "" } },
+  ] as const;
+  expect(failing.map((each) => webhookStatus(each).signal)).toEqual(["bad", "bad", "bad", "bad"]);
+  expect(webhookStatus({ state: "active", problem: null }).signal).toBe("ok");
+  expect(webhookStatus({ state: "active", problem: null }, [{ type: "unread_at_risk" }]).words).toBe("at risk");
 });
 
 test("an attempt shows its response, or why it has none", () => {

@@ -60,6 +60,9 @@ export interface Verdict {
   acls: string[];
 }
 
+/** Other administrators change users and keys too. */
+export const ACCESS_REFRESH_MS = 5_000;
+
 const listing = async <T>(path: string): Promise<T[]> => (await getJson<Listing<T>>(path)).data;
 
 export const usersOf = (clusterId: string) => listing<User>(within(clusterId, "users"));
@@ -69,6 +72,8 @@ export const keysOfUser = (clusterId: string, user: string) =>
   listing<ApiKey>(`${within(clusterId, "api-keys")}?${new URLSearchParams({ user }).toString()}`);
 export const userGroupsOf = (clusterId: string) => listing<UserGroup>(within(clusterId, "user-groups"));
 export const quotasOf = (clusterId: string) => listing<Quota>(within(clusterId, "quotas"));
+
+export const ownQuotas = (clusterId: string) => listing<Quota>(within(clusterId, "account", "quotas"));
 
 export const addUser = (clusterId: string, user: string, password: string): Change => ({
   method: "PUT",
@@ -96,6 +101,7 @@ export const deleteUser = (clusterId: string, user: string): Change => ({
 export const addMember = (clusterId: string, group: string, user: string): Change => ({
   method: "PUT",
   path: within(clusterId, "user-groups", group, "members", user),
+  isPlanned: true,
 });
 export const removeMember = (clusterId: string, group: string, user: string): Change => ({
   method: "DELETE",

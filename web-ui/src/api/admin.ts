@@ -61,12 +61,20 @@ export const within = (clusterId: string, ...segments: (string | number)[]) =>
 export const settingsOf = async (clusterId: string, topic: string): Promise<Setting[]> =>
   (await getJson<Listing<Setting>>(within(clusterId, "topics", topic, "configs"))).data;
 
-export const changeSetting = (clusterId: string, topic: string, name: string, value: string | null): Change => ({
+/** A null value restores the default. */
+export const changeSettings = (clusterId: string, topic: string, values: Record<string, string | null>): Change => ({
   method: "POST",
   path: within(clusterId, "topics", topic, "configs:alter"),
-  body: { data: [value === null ? { name, operation: "DELETE" } : { name, value, operation: "SET" }] },
+  body: {
+    data: Object.entries(values).map(([name, value]) =>
+      value === null ? { name, operation: "DELETE" } : { name, value, operation: "SET" },
+    ),
+  },
   isPlanned: true,
 });
+
+export const changeSetting = (clusterId: string, topic: string, name: string, value: string | null): Change =>
+  changeSettings(clusterId, topic, { [name]: value });
 
 export const createTopic = (
   clusterId: string,

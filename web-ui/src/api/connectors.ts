@@ -28,7 +28,7 @@ export interface ConnectCluster {
   address: string;
   /** Why its connectors are unknown. */
   problem: Maybe<string>;
-  total: number;
+
   connectors: Connector[];
 }
 
@@ -58,4 +58,29 @@ export const createConnector = (cluster: number, connector: string, config: Reco
   method: "POST",
   path: `${PATH}?${new URLSearchParams({ cluster: String(cluster), connector }).toString()}`,
   body: { config },
+});
+
+export const deleteConnector = (cluster: number, connector: string): Change => ({
+  method: "POST",
+  path: `${PATH}/${cluster}?${new URLSearchParams({ connector, change: "DELETE" }).toString()}`,
+  isPlanned: true,
+});
+
+const configPath = (cluster: number, connector: string) =>
+  `${PATH}/${cluster}/config?${new URLSearchParams({ connector }).toString()}`;
+
+/** Values that may be secrets are masked. */
+export const readConnectorConfig = async (
+  cluster: number,
+  connector: string,
+  signal: AbortSignal,
+): Promise<Record<string, string>> =>
+  (await getJson<{ config: Record<string, string> }>(configPath(cluster, connector), signal)).config;
+
+/** A value that is still masked is kept. */
+export const configureConnector = (cluster: number, connector: string, config: Record<string, string>): Change => ({
+  method: "PUT",
+  path: configPath(cluster, connector),
+  body: { config },
+  isPlanned: true,
 });

@@ -12,6 +12,7 @@ export interface InboundEndpoint {
   id_from?: string;
   key_from?: string;
   rate_max: number;
+  paused: boolean;
   creator: string;
   state: "active" | "blocked";
   problem: string | null;
@@ -66,5 +67,13 @@ export const rotateSecret = (endpoint: Named, secret: string, overlapMs: number)
 export const deleteEndpoint = (endpoint: Named): Change => ({
   method: "DELETE",
   path: pathOf(endpoint),
+  isPlanned: true,
+});
+
+/** An omitted setting keeps its value, and null restores its default. */
+export const changeEndpoint = (endpoint: Named, settings: Record<string, string | null>): Change => ({
+  method: "PUT",
+  path: pathOf(endpoint),
+  body: settings,
   isPlanned: true,
 });

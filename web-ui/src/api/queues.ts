@@ -103,27 +103,32 @@ export const createQueue = (
   isPlanned: true,
 });
 
-export const changeQueue = (queue: Queue, body: SelectionChange): Change => ({
+export const deleteQueue = (queue: Queue): Change => ({ method: "DELETE", path: pathOf(queue), isPlanned: true });
+
+/** A null value restores the default. */
+export type SettingChanges = Record<string, string | null>;
+
+export const changeQueue = (queue: Queue, body: SelectionChange & { configs?: SettingChanges }): Change => ({
   method: "PUT",
   path: pathOf(queue),
   body,
   isPlanned: true,
 });
 
-export const setPaused = (queue: Queue, isPaused: boolean): Change => ({
+export const setPaused = (queue: Pick<Queue, "topic" | "group">, isPaused: boolean): Change => ({
   method: "PUT",
   path: pathOf(queue),
   body: { configs: { "share.paused": isPaused } },
   isPlanned: true,
 });
 
-export const redrive = (queue: Queue): Change => ({
+export const redrive = (queue: Pick<Queue, "topic" | "group">): Change => ({
   method: "POST",
   path: `${pathOf(queue)}/redrive`,
   body: { limit: REDRIVE_MAX, list_deleted: true },
 });
 
-export const dismiss = (queue: Queue): Change => ({
+export const dismiss = (queue: Pick<Queue, "topic" | "group">): Change => ({
   method: "POST",
   path: `${pathOf(queue)}/dismiss`,
   body: { limit: REDRIVE_MAX },
@@ -133,3 +138,6 @@ export const dismiss = (queue: Queue): Change => ({
 /** Redrives only these records, and lists the other dead letters that wait. */
 export const redriveOnly = (queue: Pick<Queue, "topic" | "group">, only: SourceRecord[]): Promise<DeadLetters> =>
   send<DeadLetters>("POST", `${pathOf(queue)}/redrive`, { limit: REDRIVE_MAX, list_deleted: true, only });
+
+/** Ends the delays of a queue's or a webhook's failed records. */
+export const retryNow = ({ path }: Reader): Promise<unknown> => send("POST", `${path}/retry`);

@@ -43,6 +43,8 @@ export interface HealthProblem {
   /** The relevant page, and the name of the resource that it shows. */
   page: ProblemPage;
   name: Maybe<string>;
+  /** The topic of a queue, or the one whose records a group loses. */
+  topic?: Maybe<string>;
   /** As in an alert record. */
   type: string;
 }

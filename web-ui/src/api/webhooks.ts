@@ -1,7 +1,7 @@
 // Webhooks and their attempts (docs/guides/webhooks.md).
 import type { Change } from "./change";
 import { getJson, send } from "./http";
-import type { Selection, SelectionChange } from "./queues";
+import type { Selection, SelectionChange, SettingChanges } from "./queues";
 import type { Reader } from "./support";
 
 export type WebhookState = "active" | "probing" | "paused" | "blocked" | "unknown";
@@ -14,6 +14,11 @@ export interface WebhookQueue {
   blocked: number | null;
   accepted: number | null;
   dead_lettered: number | null;
+  paused: boolean;
+  /** Only in the list. An upper limit. */
+  dead_letters_waiting?: number | null;
+  /** Only in the description of one webhook, and with permission to read the group's settings. */
+  configs?: Record<string, string>;
 }
 
 export interface Webhook extends Selection {
@@ -41,6 +46,8 @@ export interface FailingRecord {
   partition: number;
   offset: number;
   since: string;
+  /** Only in the description of one webhook, while the record waits for its retry. */
+  next_attempt?: string;
 }
 
 export interface Attempt {
@@ -65,6 +72,8 @@ export interface RequestFields extends SelectionChange {
 export interface WebhookFields extends RequestFields {
   targets?: true;
   body?: Webhook["body"];
+  concurrency?: number;
+  configs?: SettingChanges;
 }
 
 export const WEBHOOKS_KEY = ["webhooks"];
@@ -83,6 +92,9 @@ export const webhookReader = (webhook: Named): Reader => ({
 
 export const readWebhooks = async (signal: AbortSignal, topic = "*"): Promise<Webhook[]> =>
   (await getJson<{ webhooks: Webhook[] }>(`/topics/${encodeURIComponent(topic)}/webhooks`, signal)).webhooks;
+
+export const readWebhook = (webhook: Named, signal: AbortSignal): Promise<Webhook> =>
+  getJson(webhookPath(webhook), signal);
 
 /** The only response that contains the signing secret. With targets, each has its own instead. */
 export type CreatedWebhook = Webhook & { secret?: string };

@@ -1,8 +1,10 @@
-import { useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import {
   CONNECTORS_KEY,
   changeConnector,
+  deleteConnector,
+  readConnectorConfig,
   type ConnectCluster,
   type Connector,
   type ConnectorChange,
@@ -11,11 +13,18 @@ import {
 import { Confirm } from "../../design/Confirm";
 import { Button, Code } from "../../design/Controls";
 import { Empty, Panel } from "../../design/Panel";
+import { Failure } from "../../design/Pending";
+import { Selected } from "../../design/Selected";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
+import { taffrail } from "../../format/shell";
 import { mayOnCluster, useSession } from "../../session/session";
+import { writeSettings } from "../topics/settingLines";
+import { ChangeConnector } from "./ChangeConnector";
 import styles from "./Connectors.module.css";
 import { changeCommand, failuresOf, stateSignal } from "./connectorState";
+
+export const REFRESH_MS = 5_000;
 
 const TASKS: Column<ConnectorTask>[] = [
   { key: "id", title: "Task", width: "60px", numeric: true, cell: (task) => task.id },
@@ -51,9 +60,17 @@ const EFFECTS: Record<ConnectorChange, { action: string; text: string }> = {
 
 /** One connector: its tasks, its failures and their causes, and its actions. */
 export function ConnectorPanel({ cluster, connector }: { cluster: ConnectCluster; connector: Connector }) {
-  const cache = useQueryClient();
   const mayChange = mayOnCluster(useSession(), "ALTER");
   const [asked, setAsked] = useState<ConnectorChange | null>(null);
+  const [dialog, setDialog] = useState<"change" | "delete" | null>(null);
+  const config = useQuery({
+    queryKey: [...CONNECTORS_KEY, cluster.id, connector.name],
+    queryFn: ({ signal }) => readConnectorConfig(cluster.id, connector.name, signal),
+    refetchInterval: REFRESH_MS,
+    enabled: mayChange,
+    gcTime: 0,
+  });
+  const close = () => setDialog(null);
   const failures = failuresOf(connector);
   const isRunning = connector.state !== "PAUSED" && connector.state !== "STOPPED";
   const offered: ConnectorChange[] = [
@@ -62,54 +79,87 @@ export function ConnectorPanel({ cluster, connector }: { cluster: ConnectCluster
     isRunning ? "PAUSE" : "RESUME",
   ];
   return (
-    <Panel
-      title={connector.name}
-      flush
-      actions={
-        mayChange &&
-        offered.map((change) => (
-          <Button key={change} onClick={() => setAsked(change)}>
-            {EFFECTS[change].action}
-          </Button>
-        ))
-      }
-    >
-      <Table
-        label={`Tasks of ${connector.name}`}
-        columns={TASKS}
-        count={connector.tasks.length}
-        rowAt={(index) => connector.tasks[index]}
-        empty={<Empty title="No tasks" />}
-      />
-      {failures.length > 0 && (
-        <ul className={styles.failures} aria-label="Failures">
-          {failures.map(({ part, reason, trace }) => (
-            <li key={part}>
-              <Status signal="bad">
-                {part} has failed: {reason}
-              </Status>
-              {trace !== "" && (
-                <details>
-                  <summary>Stack trace</summary>
-                  <Code text={trace} label={`stack trace of ${part}`} />
-                </details>
-              )}
-            </li>
-          ))}
-        </ul>
+    <Selected label="Selected connector">
+      <Panel
+        title={connector.name}
+        flush
+        actions={
+          mayChange && (
+            <>
+              <Button
+                disabledBecause={config.isError && "The settings are not loaded."}
+                isBusy={config.isPending}
+                onClick={() => setDialog("change")}
+              >
+                Change
+              </Button>
+              {offered.map((change) => (
+                <Button key={change} onClick={() => setAsked(change)}>
+                  {EFFECTS[change].action}
+                </Button>
+              ))}
+              <Button look="danger" onClick={() => setDialog("delete")}>
+                Delete
+              </Button>
+            </>
+          )
+        }
+      >
+        <Table
+          label={`Tasks of ${connector.name}`}
+          columns={TASKS}
+          count={connector.tasks.length}
+          rowAt={(index) => connector.tasks[index]}
+          empty={<Empty title="No tasks" />}
+        />
+        {failures.length > 0 && (
+          <ul className={styles.failures} aria-label="Failures">
+            {failures.map(({ part, reason, trace }) => (
+              <li key={part}>
+                <Status signal="bad">
+                  {part} has failed: {reason}
+                </Status>
+                {trace !== "" && (
+                  <details>
+                    <summary>Stack trace</summary>
+                    <Code text={trace} label={`stack trace of ${part}`} />
+                  </details>
+                )}
+              </li>
+            ))}
+          </ul>
+        )}
+        {asked !== null && (
+          <Confirm
+            title={`${EFFECTS[asked].action}: ${connector.name}?`}
+            onClose={() => setAsked(null)}
+            action={EFFECTS[asked].action}
+            change={changeConnector(cluster.id, connector.name, asked)}
+            command={changeCommand(cluster, connector.name, asked)}
+          >
+            <p>{EFFECTS[asked].text}</p>
+          </Confirm>
+        )}
+      </Panel>
+      <Failure of={config} title="The settings could not be loaded" />
+      {config.data !== undefined && (
+        <Panel title="Settings">
+          <Code text={writeSettings(config.data)} label={`Settings of ${connector.name}`} />
+        </Panel>
       )}
-      {asked !== null && (
+      {dialog === "change" && config.data !== undefined && (
+        <ChangeConnector cluster={cluster.id} connector={connector.name} config={config.data} onClose={close} />
+      )}
+      {dialog === "delete" && (
         <Confirm
-          title={`${EFFECTS[asked].action}: ${connector.name}?`}
-          onClose={() => setAsked(null)}
-          action={EFFECTS[asked].action}
-          change={changeConnector(cluster.id, connector.name, asked)}
-          command={changeCommand(cluster, connector.name, asked)}
-          onDone={() => void cache.invalidateQueries({ queryKey: CONNECTORS_KEY })}
-        >
-          <p>{EFFECTS[asked].text}</p>
-        </Confirm>
+          title={`Delete the connector ${connector.name}?`}
+          action="Delete connector"
+          isDanger
+          change={deleteConnector(cluster.id, connector.name)}
+          command={taffrail("connector delete", [connector.name], { "--connect": cluster.address })}
+          onClose={close}
+        />
       )}
-    </Panel>
+    </Selected>
   );
 }

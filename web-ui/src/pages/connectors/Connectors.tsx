@@ -1,4 +1,4 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
 import { CONNECTORS_KEY, type ConnectCluster, type Connector, readConnectors } from "../../api/connectors";
@@ -6,15 +6,14 @@ import { Button } from "../../design/Controls";
 import { Empty, PageHead, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
-import { type Column, Table } from "../../design/Table";
+import { ListTable } from "../../design/ListTable";
+import type { Column } from "../../design/Table";
 import { plural } from "../../format/numbers";
 import { mayOnCluster, useSession } from "../../session/session";
-import { ConnectorPanel } from "./ConnectorPanel";
+import { ConnectorPanel, REFRESH_MS } from "./ConnectorPanel";
 import styles from "./Connectors.module.css";
-import { connectorSignal, failuresOf, tasksWords } from "./connectorState";
+import { connectorSignal, failuresOf, tasksWords, worstState } from "./connectorState";
 import { CreateConnector } from "./CreateConnector";
-
-const REFRESH_MS = 5_000;
 
 const route = getRouteApi("/connectors");
 
@@ -25,7 +24,7 @@ const COLUMNS: Column<Connector>[] = [
     key: "state",
     title: "State",
     width: "110px",
-    cell: (row) => <Status signal={connectorSignal(row)}>{row.state.toLowerCase()}</Status>,
+    cell: (row) => <Status signal={connectorSignal(row)}>{worstState(row).toLowerCase()}</Status>,
   },
   { key: "tasks", title: "Tasks", width: "minmax(150px, 1fr)", cell: tasksWords },
   {
@@ -51,12 +50,18 @@ export function Connectors() {
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
   const connectors = found.data.flatMap((cluster) => cluster.connectors);
   const failed = connectors.filter((connector) => failuresOf(connector).length > 0).length;
-  const chosen = found.data.find((cluster) => cluster.id === (search.cluster ?? 0));
+  const isKnown = found.data.every((cluster) => cluster.problem == null);
+  // The link of a problem names only the connector.
+  const chosen = found.data.find((cluster) =>
+    search.cluster === undefined
+      ? cluster.connectors.some(({ name }) => name === search.connector)
+      : cluster.id === search.cluster,
+  );
   const connector = chosen?.connectors.find(({ name }) => name === search.connector);
   return (
     <>
       <PageHead title="Connectors">
-        {found.data.length > 0 && plural(connectors.length, "connector")}
+        {found.data.length > 0 && (isKnown ? plural(connectors.length, "connector") : "– connectors")}
         {failed > 0 && ` · ${failed} failed`}
       </PageHead>
       <div className={styles.page}>
@@ -81,11 +86,11 @@ export function Connectors() {
 
 function Cluster({ cluster, marked }: { cluster: ConnectCluster; marked: string | undefined }) {
   const navigate = route.useNavigate();
-  const cache = useQueryClient();
+
   const mayCreate = mayOnCluster(useSession(), "ALTER");
   const [isCreating, setCreating] = useState(false);
-  const { id, address, problem, total, connectors } = cluster;
-  const open = (connector: string) => void navigate({ search: { cluster: id, connector } });
+  const { id, address, problem, connectors } = cluster;
+  const open = (connector: string) => void navigate({ search: { cluster: id, connector }, resetScroll: false });
   return (
     <>
       {problem != null ? (
@@ -97,7 +102,7 @@ function Cluster({ cluster, marked }: { cluster: ConnectCluster; marked: string 
       ) : (
         <Panel
           title={address}
-          note={total > connectors.length ? `the first ${connectors.length} of ${total}` : plural(total, "connector")}
+          note={plural(connectors.length, "connector")}
           actions={
             mayCreate && (
               <Button look="primary" onClick={() => setCreating(true)}>
@@ -107,12 +112,12 @@ function Cluster({ cluster, marked }: { cluster: ConnectCluster; marked: string 
           }
           flush
         >
-          <Table
+          <ListTable
             label={`Connectors of ${address}`}
             columns={COLUMNS}
-            count={connectors.length}
-            rowAt={(index) => connectors[index]}
-            keyAt={(index) => connectors[index]?.name ?? index}
+            rows={connectors}
+            keyOf={(row) => row.name}
+            textOf={(row) => `${row.name} ${row.type} ${worstState(row)} ${row.plugin}`}
             onRow={(row) => open(row.name)}
             isMarked={(row) => row.name === marked}
             empty={
@@ -121,16 +126,7 @@ function Cluster({ cluster, marked }: { cluster: ConnectCluster; marked: string 
           />
         </Panel>
       )}
-      {isCreating && (
-        <CreateConnector
-          cluster={cluster}
-          onClose={() => setCreating(false)}
-          onDone={(connector) => {
-            void cache.invalidateQueries({ queryKey: CONNECTORS_KEY });
-            open(connector);
-          }}
-        />
-      )}
+      {isCreating && <CreateConnector cluster={cluster} onClose={() => setCreating(false)} onDone={open} />}
     </>
   );
 }

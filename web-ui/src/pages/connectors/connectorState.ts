@@ -7,11 +7,14 @@ const SIGNALS: Record<string, Signal> = { RUNNING: "ok", RESTARTING: "warn", UNA
 
 export const stateSignal = (state: string): Signal => SIGNALS[state] ?? "off";
 
-/** The worst status among the connector and its tasks. */
-export function connectorSignal({ state, tasks }: Connector): Signal {
-  const signals = [state, ...tasks.map((task) => task.state)].map(stateSignal);
-  return (["bad", "warn"] as const).find((signal) => signals.includes(signal)) ?? stateSignal(state);
+/** The worst state among the connector and its tasks. */
+export function worstState({ state, tasks }: Connector): string {
+  const states = [state, ...tasks.map((task) => task.state)];
+  const worst = (signal: Signal) => states.find((each) => stateSignal(each) === signal);
+  return worst("bad") ?? worst("warn") ?? state;
 }
+
+export const connectorSignal = (connector: Connector): Signal => stateSignal(worstState(connector));
 
 /** Such as "2 running, 1 failed". */
 export function tasksWords({ tasks }: Pick<Connector, "tasks">): string {

@@ -15,6 +15,7 @@ import { seconds } from "../../format/times";
 import { seriesNames } from "../../live/feeds";
 import { type Live, useLive } from "../../live/useLive";
 import { ProblemList } from "../overview/ProblemList";
+import { useProblems } from "../overview/useProblems";
 import { MEASURED_GROUPS_MAX } from "./GroupsNotMeasured";
 import { GroupMembers, GroupPositions } from "./GroupTables";
 import { GroupTasks } from "./GroupTasks";
@@ -85,6 +86,7 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
     .filter((each) => each.stuckSinceMs != null)
     .toSorted((left, right) => left.stuckSinceMs! - right.stuckSinceMs!)[0];
   const members = Object.keys(about.members).length;
+  const hasProblem = useProblems().some((each) => each.page === "group" && each.name === name);
   const values = (what: string) => series.data?.series[`group/${name}/${what}`] ?? [];
 
   return (
@@ -92,7 +94,7 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
       <PageHead
         title={
           <span className={styles.title}>
-            <Shape signal={groupSignal(about.state)} size={13} />
+            <Shape signal={hasProblem ? "warn" : groupSignal(about.state)} size={13} />
             {name}
           </span>
         }

@@ -60,7 +60,7 @@ export function GroupPositions({
     {
       key: "partition",
       title: "Partition",
-      width: "minmax(180px, 1.4fr)",
+      width: "minmax(160px, 1.4fr)",
       narrowWidth: "112px",
       sortable: true,
       cell: (row) => (
@@ -111,7 +111,7 @@ export function GroupPositions({
     {
       key: "member",
       title: "Consumer",
-      width: "minmax(200px, 2.6fr)",
+      width: "minmax(120px, 2.6fr)",
       cell: (row) => <Reader row={row} group={group} nowMs={nowMs} />,
     },
     {

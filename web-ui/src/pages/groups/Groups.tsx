@@ -18,7 +18,7 @@ const COLUMNS: Column<GroupRow>[] = [
   {
     key: "name",
     title: "Group",
-    width: "minmax(200px, 1.6fr)",
+    width: "minmax(140px, 1.6fr)",
     narrowWidth: "112px",
     sortable: true,
     cell: (group) => (
@@ -30,7 +30,7 @@ const COLUMNS: Column<GroupRow>[] = [
   {
     key: "state",
     title: "State",
-    width: "130px",
+    width: "112px",
     cell: (group) =>
       group.mirrored === true ? (
         <Tag>mirrored</Tag>
@@ -68,7 +68,7 @@ const COLUMNS: Column<GroupRow>[] = [
   {
     key: "topics",
     title: "Topics",
-    width: "minmax(180px, 1.4fr)",
+    width: "minmax(110px, 1.4fr)",
     cell: (group) => (
       <span title={group.topics.join(", ")}>
         {group.topics.length === 0 ? (

@@ -5,7 +5,8 @@ import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import { Panel } from "../../design/Panel";
 import { Status } from "../../design/Status";
-import { type Column, Table } from "../../design/Table";
+import { ListTable } from "../../design/ListTable";
+import type { Column } from "../../design/Table";
 import { taffrail } from "../../format/shell";
 import { dateTime } from "../../format/times";
 import { mayOnCluster, useSession } from "../../session/session";
@@ -44,7 +45,7 @@ const dismissColumn = (choose: (loss: Loss) => void): Column<Loss> => ({
 export function Losses({ group }: { group?: string }) {
   const mayDismiss = mayOnCluster(useSession(), "ALTER");
   const [chosen, setChosen] = useState<Loss | null>(null);
-  const { data: losses = [], refetch } = useQuery({
+  const { data: losses = [] } = useQuery({
     queryKey: ["losses", group],
     queryFn: ({ signal }) => readLosses(group, signal),
     refetchInterval: REFRESH_MS,
@@ -52,11 +53,12 @@ export function Losses({ group }: { group?: string }) {
   if (losses.length === 0) return null;
   return (
     <Panel title="Lost records" flush>
-      <Table
+      <ListTable
         label="Lost records"
         columns={mayDismiss ? [...COLUMNS, dismissColumn(setChosen)] : COLUMNS}
-        count={losses.length}
-        rowAt={(index) => losses[index]}
+        rows={losses}
+        keyOf={(loss) => `${loss.cause} ${loss.topic_name} ${loss.consumer_group_id}`}
+        textOf={(loss) => loss.summary}
       />
       {chosen !== null && (
         <Confirm
@@ -69,7 +71,6 @@ export function Losses({ group }: { group?: string }) {
             "--cause": chosen.cause,
           })}
           onClose={() => setChosen(null)}
-          onDone={() => void refetch()}
         >
           <p>
             {chosen.summary}: offsets {offsets(chosen)}.

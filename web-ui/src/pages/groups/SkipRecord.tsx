@@ -4,7 +4,7 @@ import { type OffsetReset, resetOffsets } from "../../api/admin";
 import { readRecords } from "../../api/records";
 import type { GroupPartition } from "../../api/types";
 import { Confirm } from "../../design/Confirm";
-import { ProblemNote } from "../../design/Panel";
+import { Notice, ProblemNote } from "../../design/Panel";
 import { failureOf } from "../../design/Pending";
 import { taffrail } from "../../format/shell";
 
@@ -26,17 +26,23 @@ export function SkipRecord({
   const { topic, partition, committed } = row;
   const next = useQuery({
     queryKey: ["next-record", topic, partition, committed],
-    queryFn: ({ signal }) =>
-      readRecords(
-        topic,
-        { from: `${topic}:${partition}=${committed}`, partition, limit: 1, isUncommitted: true },
-        signal,
-      ),
+    queryFn: async ({ signal }) => {
+      const first = async (isUncommitted: boolean) =>
+        (
+          await readRecords(
+            topic,
+            { from: `${topic}:${partition}=${committed}`, partition, limit: 1, isUncommitted },
+            signal,
+          )
+        ).records[0];
+      const [record, committedRecord] = await Promise.all([first(true), first(false)]);
+      return { record, isCommitted: record?.offset === committedRecord?.offset };
+    },
     staleTime: "static",
     gcTime: 0,
   });
   const problem = failureOf(next);
-  const record = next.data?.records[0];
+  const record = next.data?.record;
   const to = record === undefined ? null : String(BigInt(record.offset) + 1n);
   return (
     <Confirm<OffsetReset>
@@ -61,6 +67,11 @@ export function SkipRecord({
           <ProblemNote problem={problem} />
           <p>If the records at the group's offset were deleted, reset the partition instead.</p>
         </>
+      )}
+      {next.data?.isCommitted === false && (
+        <Notice>
+          This record's transaction was aborted or is still open, so read_committed consumers are not failing at it.
+        </Notice>
       )}
       {next.data !== undefined && record === undefined && <p>No record follows the group's offset.</p>}
       {record !== undefined && (

@@ -4,12 +4,14 @@ import { Confirm } from "../../design/Confirm";
 import { Button, Code } from "../../design/Controls";
 import { Empty, Fact, Facts, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
+import { Selected } from "../../design/Selected";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { count } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
 import { clockMs, dateTime } from "../../format/times";
 import styles from "../webhooks/Webhooks.module.css";
+import { ChangeEndpoint } from "./ChangeEndpoint";
 import { ChangeSecret } from "./EndpointDialogs";
 import { hasSecretUrl, resultSignal } from "./senders";
 import { useResults } from "./useResults";
@@ -37,25 +39,26 @@ const COLUMNS: Column<InboundResult>[] = [
 /** One endpoint, with its URL and its recent results. */
 export function EndpointPanel({
   endpoint,
-  onChanged,
+  onSecret,
 }: {
   endpoint: InboundEndpoint;
-  onChanged: (withSecret: InboundEndpoint | null) => void;
+  onSecret: (withSecret: InboundEndpoint) => void;
 }) {
   const { topic, name } = endpoint;
   const found = useResults(endpoint);
-  const [dialog, setDialog] = useState<"secret" | "delete" | null>(null);
+  const [dialog, setDialog] = useState<"change" | "secret" | "delete" | null>(null);
   const [chosen, setChosen] = useState<InboundResult | null>(null);
   const results = found.data?.results;
   const silent = found.data?.silent_gateways ?? [];
   // The table cuts off a long reason.
-  const explained = chosen ?? results?.find((each) => each.status >= 300);
+  const explained = chosen ?? results?.[0];
   return (
-    <>
+    <Selected label="Selected endpoint">
       <Panel
         title={name}
         actions={
           <>
+            <Button onClick={() => setDialog("change")}>Change</Button>
             <Button onClick={() => setDialog("secret")}>Change secret</Button>
             <Button onClick={() => setDialog("delete")}>Delete endpoint</Button>
           </>
@@ -100,7 +103,7 @@ export function EndpointPanel({
         <ChangeSecret
           endpoint={endpoint}
           onClose={() => setDialog(null)}
-          onDone={(changed) => onChanged(changed.secret === undefined ? null : changed)}
+          onDone={(changed) => changed.secret !== undefined && onSecret(changed)}
         />
       )}
       {dialog === "delete" && (
@@ -110,10 +113,11 @@ export function EndpointPanel({
           action="Delete endpoint"
           change={deleteEndpoint(endpoint)}
           command={taffrail("inbound delete", [topic, name])}
-          onDone={() => onChanged(null)}
+
           isDanger
         />
       )}
-    </>
+      {dialog === "change" && <ChangeEndpoint endpoint={endpoint} onClose={() => setDialog(null)} />}
+    </Selected>
   );
 }

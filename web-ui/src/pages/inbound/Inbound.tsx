@@ -7,7 +7,8 @@ import { NoneVisible } from "../../design/NoneVisible";
 import { PageHead, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
-import { type Column, Table } from "../../design/Table";
+import { ListTable } from "../../design/ListTable";
+import type { Column } from "../../design/Table";
 import { plural } from "../../format/numbers";
 import styles from "../webhooks/Webhooks.module.css";
 import { activityOf } from "./activityOf";
@@ -19,8 +20,6 @@ import { useResults } from "./useResults";
 const REFRESH_MS = 3_000;
 /** Each row asks every gateway. */
 const ACTIVITY_MS = 10_000;
-/** Longer lists render, and so ask for, only the visible rows. */
-const VIRTUAL_FROM = 15;
 
 const route = getRouteApi("/inbound");
 
@@ -38,7 +37,7 @@ const COLUMNS: Column<InboundEndpoint>[] = [
     title: "State",
     width: "110px",
     narrowWidth: "96px",
-    cell: (row) => <Status signal={row.state === "active" ? "ok" : "bad"}>{row.state}</Status>,
+    cell: (row) => <State endpoint={row} />,
   },
   { key: "sender", title: "Sender", width: "minmax(140px, 1fr)", cell: (row) => senderName(row.sender) },
   {
@@ -50,6 +49,17 @@ const COLUMNS: Column<InboundEndpoint>[] = [
       row.problem === null ? <Activity endpoint={row} /> : <span title={row.problem}>{row.problem}</span>,
   },
 ];
+
+function State({ endpoint }: { endpoint: InboundEndpoint }) {
+  const latest = useResults(endpoint, ACTIVITY_MS).data?.results[0];
+  if (endpoint.paused) return <Status signal="off">paused</Status>;
+  if (endpoint.state !== "active") return <Status signal="bad">{endpoint.state}</Status>;
+  return latest !== undefined && latest.status >= 300 ? (
+    <Status signal="warn">last failed</Status>
+  ) : (
+    <Status signal="ok">active</Status>
+  );
+}
 
 function Activity({ endpoint }: { endpoint: InboundEndpoint }) {
   const found = useResults(endpoint, ACTIVITY_MS);
@@ -73,10 +83,7 @@ export function Inbound() {
   const endpoints = found.data;
   const blocked = endpoints.filter((each) => each.state === "blocked").length;
   const chosen = endpoints.find(({ topic, name }) => topic === search.topic && name === search.name);
-  const changed = (endpoint: InboundEndpoint | null) => {
-    setFresh(endpoint);
-    void found.refetch();
-  };
+
   return (
     <>
       <PageHead
@@ -92,14 +99,13 @@ export function Inbound() {
       </PageHead>
       <div className={styles.page}>
         <Panel flush>
-          <Table
+          <ListTable
             label="Inbound endpoints"
             columns={COLUMNS}
-            count={endpoints.length}
-            {...(endpoints.length > VIRTUAL_FROM ? { height: "544px" } : {})}
-            rowAt={(index) => endpoints[index]}
-            keyAt={(index) => endpoints[index]?.url ?? index}
-            onRow={({ topic, name }) => void navigate({ search: { topic, name } })}
+            rows={endpoints}
+            keyOf={(row) => row.url}
+            textOf={({ name, topic, sender, state }) => `${name} ${topic} ${senderName(sender)} ${state}`}
+            onRow={({ topic, name }) => void navigate({ search: { topic, name }, resetScroll: false })}
             isMarked={(row) => row === chosen}
             empty={
               <NoneVisible things="inbound endpoints" title="No inbound endpoints yet">
@@ -108,13 +114,13 @@ export function Inbound() {
             }
           />
         </Panel>
-        {chosen !== undefined && <EndpointPanel key={chosen.url} endpoint={chosen} onChanged={changed} />}
+        {chosen !== undefined && <EndpointPanel key={chosen.url} endpoint={chosen} onSecret={setFresh} />}
       </div>
       {isCreating && (
         <CreateEndpoint
           onClose={() => setCreating(false)}
           onDone={(endpoint) => {
-            changed(endpoint);
+            setFresh(endpoint);
             void navigate({ search: { topic: endpoint.topic, name: endpoint.name } });
           }}
         />

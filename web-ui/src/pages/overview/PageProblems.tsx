@@ -4,9 +4,9 @@ import { ProblemList } from "./ProblemList";
 import styles from "./ProblemList.module.css";
 import { placeOf } from "./problemPlace";
 
-/** These pages list such problems themselves, also for users who may not describe the cluster. */
+/** These pages list such problems themselves. */
 const isListedByPage = ({ page, type }: HealthProblem) =>
-  page === "mirror" || (page === "group" && type.startsWith("group_"));
+  page === "mirror" || page === "queues" || (page === "group" && type.startsWith("group_"));
 
 /** Repeats the problems that link to the current page. Without a controller, every page can be outdated. */
 export function PageProblems({ problems }: { problems: HealthProblem[] }) {

@@ -4,6 +4,7 @@ import { BY_PROBLEM, manualLink } from "../../app/manual";
 import { useNow } from "../../app/useNow";
 import { Shape } from "../../design/Status";
 import { clock, dateTime, day } from "../../format/times";
+import { KeepRecords } from "./KeepRecords";
 import styles from "./ProblemList.module.css";
 import { placeOf } from "./problemPlace";
 
@@ -35,7 +36,7 @@ export function ProblemList({ problems, isLinked = true }: { problems: HealthPro
           <p className={styles.advice}>
             {problem.advice} <a href={manualLink(BY_PROBLEM, problem.type)}>Learn more</a>
           </p>
-          {isLinked && <PageLink problem={problem} />}
+          {isLinked ? <PageLink problem={problem} /> : <KeepRecords problem={problem} />}
         </li>
       ))}
     </ul>

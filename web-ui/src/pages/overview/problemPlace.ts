@@ -2,7 +2,7 @@ import { linkOptions } from "@tanstack/react-router";
 import type { HealthProblem } from "../../api/types";
 
 /** The page that shows a problem and offers its remedy. */
-export function placeOf({ page, name }: Pick<HealthProblem, "page" | "name">) {
+export function placeOf({ page, name, topic, type }: HealthProblem) {
   const about = name ?? "";
   switch (page) {
     case "broker":
@@ -20,9 +20,7 @@ export function placeOf({ page, name }: Pick<HealthProblem, "page" | "name">) {
         link: linkOptions({ to: "/topics/$topic/scheduled", params: { topic: about } }),
       };
     case "queues":
-      return about.startsWith("webhook:")
-        ? { label: "Webhooks", link: linkOptions({ to: "/webhooks" }) }
-        : { label: "Queues", link: linkOptions({ to: "/queues" }) };
+      return placeOfQueue(topic ?? "", about);
     case "groups":
       return { label: "All groups", link: linkOptions({ to: "/groups", search: { sort: "seconds", order: "desc" } }) };
     case "inbound":
@@ -32,7 +30,9 @@ export function placeOf({ page, name }: Pick<HealthProblem, "page" | "name">) {
     case "security":
       return { label: "Security", link: linkOptions({ to: "/security" }) };
     case "connectors":
-      return { label: "Connectors", link: linkOptions({ to: "/connectors" }) };
+      return type === "connect_unreachable"
+        ? { label: "Connectors", link: linkOptions({ to: "/connectors" }) }
+        : { label: `Connector ${about}`, link: linkOptions({ to: "/connectors", search: { connector: about } }) };
     case "settings":
       return { label: "Settings", link: linkOptions({ to: "/settings" }) };
     case "topics":
@@ -44,4 +44,11 @@ export function placeOf({ page, name }: Pick<HealthProblem, "page" | "name">) {
     case "events":
       return { label: "Events", link: linkOptions({ to: "/events" }) };
   }
+}
+
+function placeOfQueue(topic: string, group: string) {
+  const name = /^webhook:.*:(.*)$/.exec(group)?.[1];
+  return name === undefined
+    ? { label: `Queue ${group}`, link: linkOptions({ to: "/queues", search: { topic, group } }) }
+    : { label: `Webhook ${name}`, link: linkOptions({ to: "/webhooks", search: { topic, name } }) };
 }

@@ -1,19 +1,7 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import {
-  dismiss,
-  type Dismissed,
-  type Queue,
-  type QueuePartition,
-  queueReader,
-  QUEUES_KEY,
-  readQueue,
-  redrive,
-  REDRIVE_MAX,
-  type Redriven,
-  setPaused,
-} from "../../api/queues";
+import { deleteQueue, type Queue, type QueuePartition, queueReader, QUEUES_KEY, readQueue } from "../../api/queues";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import { Menu } from "../../design/Menu";
@@ -24,13 +12,12 @@ import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { grouped } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
-import { LookUpRecord } from "../support/LookUpRecord";
-import { ReplaySince } from "../support/ReplaySince";
 import { ChangeQueue } from "./ChangeQueue";
 import { COUNT_COLUMNS, DEAD_LETTERED } from "./countColumns";
-import { DeadLetterList } from "./DeadLetterList";
-import { dismissalSummary, isDiscarding, redriveSummary } from "./queueState";
+import { QueueProblems } from "./QueueProblems";
+import { isDiscarding } from "./queueState";
 import { SelectionFacts } from "./SelectionFacts";
+import { useQueueActions } from "./useQueueActions";
 
 export const REFRESH_MS = 3_000;
 
@@ -62,39 +49,41 @@ const COLUMNS: Column<QueuePartition>[] = [
 /** The partitions and dead letters of one queue, and its actions. */
 export function QueuePanel({ queue }: { queue: Queue }) {
   const { topic, group } = queue;
-  const cache = useQueryClient();
+
   const found = useQuery({
     queryKey: [...QUEUES_KEY, topic, group],
     queryFn: ({ signal }) => readQueue(queue, signal),
     refetchInterval: REFRESH_MS,
   });
-  // The action is fixed when its dialog opens, even if somebody else pauses the queue meanwhile.
-  const [action, setAction] = useState<
-    "Pause" | "Resume" | "Redrive" | "Dismiss" | "List" | "Change" | "LookUp" | "Replay" | null
-  >(null);
+  const [action, setAction] = useState<"Change" | "Delete" | null>(null);
   const [summary, setSummary] = useState<string | null>(null);
+  const shared = useQueueActions(queue, queueReader(queue), (queue.delayed ?? 0) > 0, setSummary);
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={4} />;
 
-  const { paused, partitions, configs, dead_lettering, discarded, lost_offsets } = found.data;
+  const { partitions, configs, dead_lettering, discarded, lost_offsets } = found.data;
   const deadLetterTopic = configs?.["errors.deadletterqueue.topic.name"];
   const close = () => setAction(null);
-  const refresh = () => void cache.invalidateQueries({ queryKey: QUEUES_KEY });
+
   return (
     <Selected label="Selected queue">
       <Panel
         title={`${group} on ${topic}`}
         actions={
           <>
-            <Button onClick={() => setAction(paused ? "Resume" : "Pause")}>{paused ? "Resume" : "Pause"}</Button>
             <Button onClick={() => setAction("Change")}>Change</Button>
-            <Button onClick={() => setAction("LookUp")}>Look up record</Button>
-            <Button onClick={() => setAction("List")}>Dead letters</Button>
-            <Button onClick={() => setAction("Redrive")}>Redrive</Button>
-            <Button onClick={() => setAction("Dismiss")}>Dismiss</Button>
-            <Menu label="Actions" items={[{ name: "Send again since …", onSelect: () => setAction("Replay") }]} />
+            {shared.buttons}
+            <Menu
+              label="Actions"
+              items={[
+                ...shared.menuItems,
+                { name: "Delete queue", isDanger: true, onSelect: () => setAction("Delete") },
+              ]}
+            />
           </>
         }
       >
+        <QueueProblems queue={queue} />
+        {shared.dialogs}
         {summary !== null && <Notice>{summary}</Notice>}
         {isDiscarding(found.data) && (
           <Notice>
@@ -129,64 +118,16 @@ export function QueuePanel({ queue }: { queue: Queue }) {
           keyAt={(index) => index}
         />
       </Panel>
-      {(action === "Pause" || action === "Resume") && (
+      {action === "Change" && <ChangeQueue queue={found.data} onClose={close} />}
+      {action === "Delete" && (
         <Confirm
-          title={`${action} the group ${group}?`}
+          title={`Delete the queue ${group}?`}
+          action="Delete queue"
+          isDanger
+          change={deleteQueue(queue)}
+          command={taffrail("queue delete", [topic, group])}
           onClose={close}
-          action={action}
-          change={setPaused(queue, action === "Pause")}
-          mismatch={(plan) => (plan.targets[0]?.exists === false ? "The queue was deleted. Reload the page." : null)}
-          command={taffrail(`queue ${action.toLowerCase()}`, [topic, group])}
-          onDone={refresh}
-        >
-          <p>
-            This applies to all topics of the group. While it is paused, workers receive no records, but can settle
-            those that they hold.
-          </p>
-        </Confirm>
-      )}
-      {action === "Change" && <ChangeQueue queue={found.data} onClose={close} onDone={refresh} />}
-      {action === "LookUp" && <LookUpRecord reader={queueReader(queue)} onClose={close} />}
-      {action === "Replay" && (
-        <ReplaySince
-          of={queueReader(queue)}
-          onClose={close}
-          onDone={(words) => {
-            setSummary(words);
-            refresh();
-          }}
         />
-      )}
-      {action === "List" && <DeadLetterList queue={queue} onClose={close} />}
-      {action === "Dismiss" && (
-        <Confirm
-          title={`Dismiss the dead letters of ${group}?`}
-          onClose={close}
-          action="Dismiss"
-          change={dismiss(queue)}
-          command={taffrail("queue dismiss", [topic, group])}
-          onDone={(response) => {
-            setSummary(dismissalSummary(response as Dismissed));
-            refresh();
-          }}
-        >
-          <p>Reads up to {grouped(REDRIVE_MAX)} dead letters, and gives up those of this queue.</p>
-        </Confirm>
-      )}
-      {action === "Redrive" && (
-        <Confirm
-          title={`Redrive the dead letters of ${group}?`}
-          onClose={close}
-          action="Redrive"
-          change={redrive(queue)}
-          command={taffrail("queue redrive", [topic, group], { "-n": REDRIVE_MAX })}
-          onDone={(response) => {
-            setSummary(redriveSummary(response as Redriven));
-            refresh();
-          }}
-        >
-          <p>Reads up to {grouped(REDRIVE_MAX)} dead letters, and delivers their records again to this group only.</p>
-        </Confirm>
       )}
     </Selected>
   );

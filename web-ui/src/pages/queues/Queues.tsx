@@ -6,8 +6,10 @@ import { Button } from "../../design/Controls";
 import { PageHead, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
-import { type Column, Table } from "../../design/Table";
+import { ListTable } from "../../design/ListTable";
+import type { Column } from "../../design/Table";
 import { plural, upTo } from "../../format/numbers";
+import { problemsOfQueue, useProblems } from "../overview/useProblems";
 import { COUNT_COLUMNS } from "./countColumns";
 import { CreateQueue } from "./CreateQueue";
 import { QueuePanel, REFRESH_MS } from "./QueuePanel";
@@ -17,11 +19,13 @@ import { NoneVisible } from "../../design/NoneVisible";
 
 const route = getRouteApi("/queues");
 
-const COLUMNS: Column<Queue>[] = [
+type Row = Queue & { status: ReturnType<typeof stateOf> };
+
+const COLUMNS: Column<Row>[] = [
   {
     key: "group",
     title: "Group",
-    width: "minmax(150px, 2fr)",
+    width: "minmax(136px, 2fr)",
     narrowWidth: "92px",
     cell: (row) => <b title={row.group}>{row.group}</b>,
   },
@@ -29,8 +33,8 @@ const COLUMNS: Column<Queue>[] = [
   {
     key: "state",
     title: "State",
-    width: "96px",
-    cell: (row) => <Status signal={stateOf(row).signal}>{stateOf(row).words}</Status>,
+    width: "116px",
+    cell: ({ status }) => <Status signal={status.signal}>{status.words}</Status>,
   },
   ...COUNT_COLUMNS,
   {
@@ -57,8 +61,9 @@ export function Queues() {
     queryFn: ({ signal }) => readQueues(signal),
     refetchInterval: REFRESH_MS,
   });
+  const problems = useProblems();
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
-  const queues = found.data;
+  const queues = found.data.map((queue) => ({ ...queue, status: stateOf(queue, problemsOfQueue(problems, queue)) }));
   const chosen = queues.find(({ topic, group }) => topic === search.topic && group === search.group);
   return (
     <>
@@ -74,12 +79,12 @@ export function Queues() {
       </PageHead>
       <div className={styles.page}>
         <Panel flush>
-          <Table
+          <ListTable
             label="Queues"
             columns={COLUMNS}
-            count={queues.length}
-            rowAt={(index) => queues[index]}
-            keyAt={(index) => (queues[index] === undefined ? index : keyOf(queues[index]))}
+            rows={queues}
+            keyOf={keyOf}
+            textOf={({ group, topic, status }) => `${group} ${topic} ${status.words}`}
             onRow={({ topic, group }) => void navigate({ search: { topic, group }, resetScroll: false })}
             isMarked={(row) => row === chosen}
             empty={
@@ -95,10 +100,7 @@ export function Queues() {
       {isCreating && (
         <CreateQueue
           onClose={() => setCreating(false)}
-          onDone={(topic, group) => {
-            void found.refetch();
-            void navigate({ search: { topic, group }, resetScroll: false });
-          }}
+          onDone={(topic, group) => navigate({ search: { topic, group }, resetScroll: false })}
         />
       )}
     </>

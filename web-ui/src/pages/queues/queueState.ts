@@ -1,4 +1,5 @@
 import { type DeadLetters, type Dismissed, type Queue, REDRIVE_MAX, type Redriven } from "../../api/queues";
+import type { HealthProblem } from "../../api/types";
 import type { Signal } from "../../design/Status";
 import { grouped, plural } from "../../format/numbers";
 
@@ -6,11 +7,26 @@ const DELETED_SHOWN_MAX = 20;
 
 export const isDiscarding = (queue: Queue): boolean => !queue.has_dead_letter_topic && (queue.discarded ?? 0) > 0;
 
-export function stateOf(queue: Queue): { signal: Signal; words: string } {
+const PROBLEM_WORDS: Record<string, string> = {
+  unread_at_risk: "at risk",
+  unread_lost: "lost records",
+  queue_lag: "behind",
+  dead_letters_waiting: "dead letters",
+};
+
+/** @param problems those of a queue or webhook, the most severe first */
+export const problemWords = ([first]: Pick<HealthProblem, "type">[]): string | null =>
+  first === undefined ? null : (PROBLEM_WORDS[first.type] ?? "problem");
+
+export function stateOf(queue: Queue, problems: Pick<HealthProblem, "type">[] = []): { signal: Signal; words: string } {
   if (queue.ready === null) return { signal: "warn", words: "unknown" };
   if (queue.problem) return { signal: "bad", words: "problem" };
   if (queue.paused) return { signal: "off", words: "paused" };
   if (isDiscarding(queue)) return { signal: "warn", words: "discards" };
+  const words = problemWords(problems);
+  if (words !== null) return { signal: "warn", words };
+  // The count is only an upper limit, because queues share their dead-letter topic.
+  if ((queue.dead_letters_waiting ?? 0) > 0) return { signal: "off", words: "check letters" };
   return {
     signal: "ok",
     words:

@@ -37,3 +37,9 @@ export const selectionOptions = (change: SelectionChange | null): Options => ({
   "--no-filter": change?.filter?.length === 0,
   "--rate-limit": change?.rate_limit ?? null,
 });
+
+const WITH_OWN_CONTROL = ["share.filter", "share.rate.limit", "share.paused"];
+
+/** The settings of a group that have no field or button of their own. */
+export const otherSettings = (configs: Record<string, string> = {}): Record<string, string> =>
+  Object.fromEntries(Object.entries(configs).filter(([name]) => !WITH_OWN_CONTROL.includes(name)));

@@ -1,12 +1,14 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { changeOwnPassword, keysOfUser } from "../../api/access";
+import { ACCESS_REFRESH_MS, changeOwnPassword, keysOfUser } from "../../api/access";
 import { Confirm } from "../../design/Confirm";
 import { Button, Field } from "../../design/Controls";
 import { Empty, Loading, PageHead } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { ANONYMOUS, useSession } from "../../session/session";
 import { ApiKeys } from "./ApiKeys";
+import { Quotas } from "./Quotas";
+import styles from "./Security.module.css";
 
 /** The alias of this cluster's id. */
 const CLUSTER = "local";
@@ -67,17 +69,24 @@ function ChangePassword({ onClose }: { onClose: () => void }) {
 
 function OwnAccount({ user }: { user: string }) {
   const [isChanging, setChanging] = useState(false);
-  const keys = useQuery({ queryKey: ["access", "keys", user], queryFn: () => keysOfUser(CLUSTER, user) });
+  const keys = useQuery({
+    queryKey: ["access", "keys", user],
+    queryFn: () => keysOfUser(CLUSTER, user),
+    refetchInterval: ACCESS_REFRESH_MS,
+  });
   return (
     <>
       <PageHead title="Account" actions={<Button onClick={() => setChanging(true)}>Change password</Button>}>
         Signed in as {user}
       </PageHead>
-      {keys.data === undefined || failureOf(keys) !== null ? (
-        <Pending of={keys} rows={3} />
-      ) : (
-        <ApiKeys user={user} keys={keys.data} clusterId={CLUSTER} mayChange onChanged={() => void keys.refetch()} />
-      )}
+      <div className={styles.page}>
+        {keys.data === undefined || failureOf(keys) !== null ? (
+          <Pending of={keys} rows={3} />
+        ) : (
+          <ApiKeys user={user} keys={keys.data} clusterId={CLUSTER} mayChange />
+        )}
+        <Quotas clusterId={CLUSTER} owner={user} mayChange={false} />
+      </div>
       {isChanging && <ChangePassword onClose={() => setChanging(false)} />}
     </>
   );

@@ -11,7 +11,6 @@ import { ConfirmRemoval, removalColumn } from "./Removal";
 export interface Editable {
   clusterId: string;
   mayChange: boolean;
-  onChanged: () => void;
 }
 
 const permissionOf = (acl: Acl) => (acl.permission === "DENY" ? "Deny" : "Allow");
@@ -48,7 +47,6 @@ export function AclTable({
   empty,
   clusterId,
   mayChange,
-  onChanged,
 }: Editable & { owner: string; acls: Acl[]; empty: ReactNode }) {
   const [removed, setRemoved] = useState<Acl | null>(null);
   const removal = removalColumn<Acl>("Remove", setRemoved, (acl) => `Remove: ${acl.operation} ${resourceWords(acl)}`);
@@ -68,7 +66,6 @@ export function AclTable({
           action="Remove ACL"
           change={removeAcl(clusterId, removed)}
           onClose={() => setRemoved(null)}
-          onDone={onChanged}
         />
       )}
     </>
@@ -83,7 +80,6 @@ export function AclList({
   onSelect,
   clusterId,
   mayChange,
-  onChanged,
 }: Editable & { acls: Acl[]; query: string; onQuery: (query: string) => void; onSelect: (acl: Acl) => void }) {
   const [isAdding, setAdding] = useState(false);
   const shown = matching(acls, query).toSorted((left, right) => left.principal.localeCompare(right.principal));
@@ -108,7 +104,7 @@ export function AclList({
         {...(shown.length > ROWS_MAX ? { height: HEIGHT_PX } : {})}
         empty={<Empty title={query === "" ? "No ACLs yet" : "No ACL matches the search"} />}
       />
-      {isAdding && <AddAcl clusterId={clusterId} onClose={() => setAdding(false)} onDone={onChanged} />}
+      {isAdding && <AddAcl clusterId={clusterId} onClose={() => setAdding(false)} />}
     </Panel>
   );
 }

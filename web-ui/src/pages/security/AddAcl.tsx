@@ -22,12 +22,10 @@ export function AddAcl({
   clusterId,
   principal: given,
   onClose,
-  onDone,
 }: {
   clusterId: string;
   principal?: string;
   onClose: () => void;
-  onDone: () => void;
 }) {
   const [principal, setPrincipal] = useState(given ?? "User:");
   const [preset, setPreset] = useState<Preset | "none">("none");
@@ -62,7 +60,6 @@ export function AddAcl({
       onClose={onClose}
       action={acls.length > 1 ? `Add ${acls.length} ACLs` : "Add ACL"}
       change={isComplete ? addAcls(clusterId, acls) : "Enter a principal, a host and a resource."}
-      onDone={onDone}
     >
       <div className={styles.form}>
         {given === undefined && (

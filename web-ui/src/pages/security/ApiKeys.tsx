@@ -4,7 +4,8 @@ import { Confirm } from "../../design/Confirm";
 import { Button, Code, Field, Select } from "../../design/Controls";
 import { Dialog } from "../../design/Dialog";
 import { Empty, Panel } from "../../design/Panel";
-import { type Column, Table } from "../../design/Table";
+import { ListTable } from "../../design/ListTable";
+import type { Column } from "../../design/Table";
 import { clock, day } from "../../format/times";
 import type { Editable } from "./Acls";
 import { ConfirmRemoval, removalColumn } from "./Removal";
@@ -80,7 +81,7 @@ function CreateKey({
 }
 
 /** The API keys of one user. */
-export function ApiKeys({ user, keys, clusterId, mayChange, onChanged }: Editable & { user: string; keys: ApiKey[] }) {
+export function ApiKeys({ user, keys, clusterId, mayChange }: Editable & { user: string; keys: ApiKey[] }) {
   const session = useSession();
   const [isCreating, setCreating] = useState(false);
   const [created, setCreated] = useState<ApiKey | null>(null);
@@ -91,11 +92,12 @@ export function ApiKeys({ user, keys, clusterId, mayChange, onChanged }: Editabl
       flush
       actions={mayChange && <Button onClick={() => setCreating(true)}>New API key</Button>}
     >
-      <Table
+      <ListTable
         label={`API keys of ${user}`}
         columns={mayChange ? [...COLUMNS, removalColumn<ApiKey>("Revoke", setRevoked)] : COLUMNS}
-        count={keys.length}
-        rowAt={(index) => keys[index]}
+        rows={keys}
+        keyOf={(key) => key.id}
+        textOf={({ id, label = "" }) => `${label} ${id}`}
         empty={
           session.isRestricted === true && session.user !== user ? (
             <Empty title="No API keys that you may list">
@@ -107,15 +109,7 @@ export function ApiKeys({ user, keys, clusterId, mayChange, onChanged }: Editabl
         }
       />
       {isCreating && (
-        <CreateKey
-          clusterId={clusterId}
-          user={user}
-          onClose={() => setCreating(false)}
-          onDone={(key) => {
-            setCreated(key);
-            onChanged();
-          }}
-        />
+        <CreateKey clusterId={clusterId} user={user} onClose={() => setCreating(false)} onDone={setCreated} />
       )}
       {created?.key != null && (
         <Dialog
@@ -136,7 +130,6 @@ export function ApiKeys({ user, keys, clusterId, mayChange, onChanged }: Editabl
           action="Revoke key"
           change={deleteKey(clusterId, revoked.id)}
           onClose={() => setRevoked(null)}
-          onDone={onChanged}
         />
       )}
     </Panel>

@@ -11,13 +11,11 @@ export function PasswordDialog({
   user = "",
   hasPassword = false,
   onClose,
-  onDone,
 }: {
   clusterId: string;
   user?: string;
   hasPassword?: boolean;
   onClose: () => void;
-  onDone: () => void;
 }) {
   const [name, setName] = useState(user);
   const [password, setTyped] = useState("");
@@ -40,7 +38,6 @@ export function PasswordDialog({
             : `User ${name} already exists. To replace the password, reload the page and select the user.`
       }
       isSecret
-      onDone={onDone}
     >
       {isNew && (
         <Field label="User" hint="The name for SASL authentication and for signing in to the dashboard">

@@ -2,25 +2,29 @@ import { useState } from "react";
 import { deleteUser } from "../../api/access";
 import { Button } from "../../design/Controls";
 import { Empty, Panel } from "../../design/Panel";
+import { Selected } from "../../design/Selected";
+import { mayOnCluster, useSession } from "../../session/session";
 import { AclTable, type Editable } from "./Acls";
 import { AddAcl } from "./AddAcl";
 import { ApiKeys } from "./ApiKeys";
 import type { Person } from "./byUser";
 import { PasswordDialog } from "./PasswordDialog";
+import { Quotas } from "./Quotas";
 import { ConfirmRemoval } from "./Removal";
 import { useIsSuperUser } from "./useIsSuperUser";
 
-/** One user's ACLs, password and API keys. */
+/** One user's ACLs, password, API keys and quotas. */
 export function PersonPanel({
   person,
   hasAuthorizer,
   ...editable
 }: Editable & { person: Person; hasAuthorizer: boolean }) {
-  const { clusterId, mayChange, onChanged } = editable;
+  const { clusterId, mayChange } = editable;
   const [dialog, setDialog] = useState<"acl" | "password" | "delete" | null>(null);
+  const session = useSession();
   const isEverybody = person.name === "*";
   const isSuperUser = useIsSuperUser(person.name, hasAuthorizer);
-  const common = { onClose: () => setDialog(null), onDone: onChanged };
+  const common = { onClose: () => setDialog(null) };
   const empty = isSuperUser ? (
     <Empty title="All operations are allowed">ACLs do not apply to the users in super.users.</Empty>
   ) : (
@@ -29,7 +33,7 @@ export function PersonPanel({
     </Empty>
   );
   return (
-    <>
+    <Selected label="Selected user">
       <Panel
         title={isEverybody ? "All users" : person.name}
         note={isSuperUser ? "Super user" : undefined}
@@ -68,6 +72,9 @@ export function PersonPanel({
         )}
       </Panel>
       {!isEverybody && <ApiKeys user={person.name} keys={person.keys} {...editable} />}
-    </>
+      {!isEverybody && mayOnCluster(session, "DESCRIBE_CONFIGS") && (
+        <Quotas clusterId={clusterId} owner={person.name} mayChange={mayOnCluster(session, "ALTER_CONFIGS")} />
+      )}
+    </Selected>
   );
 }

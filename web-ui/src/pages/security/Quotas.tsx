@@ -1,11 +1,13 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { type QuotaEntity, quotasOf, setQuota } from "../../api/access";
+import { ACCESS_REFRESH_MS, ownQuotas, type QuotaEntity, quotasOf, setQuota } from "../../api/access";
 import { Confirm } from "../../design/Confirm";
 import { Button, Field, Select } from "../../design/Controls";
 import { Empty, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
-import { type Column, Table } from "../../design/Table";
+import { ListTable } from "../../design/ListTable";
+import type { Column } from "../../design/Table";
+import { useSession } from "../../session/session";
 import { NameField } from "./NameField";
 import { ConfirmRemoval, removalColumn } from "./Removal";
 
@@ -42,9 +44,9 @@ const COLUMNS: Column<Row>[] = [
   { key: "value", title: "Limit", width: "minmax(220px, 1fr)", cell: (row) => `${row.value} ${UNITS[row.name] ?? ""}` },
 ];
 
-function SetQuota({ clusterId, onClose, onDone }: { clusterId: string; onClose: () => void; onDone: () => void }) {
+function SetQuota({ clusterId, owner, onClose }: { clusterId: string; owner: string; onClose: () => void }) {
   const [name, setName] = useState("producer_byte_rate");
-  const [user, setUser] = useState("");
+  const [user, setUser] = useState(owner);
   const [client, setClient] = useState("");
   const [ip, setIp] = useState("");
   const [limit, setLimit] = useState("");
@@ -63,7 +65,6 @@ function SetQuota({ clusterId, onClose, onDone }: { clusterId: string; onClose: 
             ? "Enter a user or a client."
             : "Enter the limit as a number without a unit."
       }
-      onDone={onDone}
     >
       {(plan) => (
         <>
@@ -93,29 +94,44 @@ function SetQuota({ clusterId, onClose, onDone }: { clusterId: string; onClose: 
   );
 }
 
-export function Quotas({ clusterId, mayChange }: { clusterId: string; mayChange: boolean }) {
+interface QuotasProps {
+  clusterId: string;
+  mayChange: boolean;
+  /** Shows only the quotas that name this user. */
+  owner?: string;
+}
+
+export function Quotas({ clusterId, mayChange, owner }: QuotasProps) {
+  const isOwn = useSession().user === owner && owner !== undefined;
+  const title = owner === undefined ? "Quotas" : `Quotas of ${owner}`;
   const [isSetting, setSetting] = useState(false);
   const [removed, setRemoved] = useState<Row | null>(null);
-  const list = useQuery({ queryKey: ["access", "quotas"], queryFn: () => quotasOf(clusterId) });
-  const rows = list.data?.flatMap(({ user = null, client_id = null, ip = null, quotas }) =>
-    Object.entries(quotas).map(([name, value]): Row => ({ entity: { user, client_id, ip }, name, value })),
-  );
+  const list = useQuery({
+    queryKey: ["access", "quotas", isOwn],
+    queryFn: () => (isOwn ? ownQuotas : quotasOf)(clusterId),
+    refetchInterval: ACCESS_REFRESH_MS,
+  });
+  const rows = list.data
+    ?.filter(({ user }) => owner === undefined || user === owner)
+    .flatMap(({ user = null, client_id = null, ip = null, quotas }) =>
+      Object.entries(quotas).map(([name, value]): Row => ({ entity: { user, client_id, ip }, name, value })),
+    );
   const removal = removalColumn<Row>("Remove", setRemoved, (row) => `Remove ${row.name} of ${entityWords(row.entity)}`);
-  const refresh = () => void list.refetch();
   return (
-    <Panel title="Quotas" flush actions={mayChange && <Button onClick={() => setSetting(true)}>Set quota</Button>}>
+    <Panel title={title} flush actions={mayChange && <Button onClick={() => setSetting(true)}>Set quota</Button>}>
       {rows === undefined || failureOf(list) !== null ? (
         <Pending of={list} rows={2} />
       ) : (
-        <Table
-          label="Quotas"
+        <ListTable
+          label={title}
           columns={mayChange ? [...COLUMNS, removal] : COLUMNS}
-          count={rows.length}
-          rowAt={(index) => rows[index]}
+          rows={rows}
+          keyOf={(row) => `${entityWords(row.entity)} ${row.name}`}
+          textOf={(row) => `${entityWords(row.entity)} ${row.name} ${row.value}`}
           empty={<Empty title="No quotas" />}
         />
       )}
-      {isSetting && <SetQuota clusterId={clusterId} onClose={() => setSetting(false)} onDone={refresh} />}
+      {isSetting && <SetQuota clusterId={clusterId} owner={owner ?? ""} onClose={() => setSetting(false)} />}
       {removed !== null && (
         <ConfirmRemoval
           title="Remove this quota?"
@@ -123,7 +139,6 @@ export function Quotas({ clusterId, mayChange }: { clusterId: string; mayChange:
           action="Remove quota"
           change={setQuota(clusterId, removed.entity, removed.name, null)}
           onClose={() => setRemoved(null)}
-          onDone={refresh}
         />
       )}
     </Panel>

@@ -31,7 +31,6 @@ export function ConfirmRemoval({
   action: string;
   change: Change;
   onClose: () => void;
-  onDone: () => void;
 }) {
   return (
     <Confirm

@@ -1,13 +1,14 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
-import { aclsOf, keysOf, userGroupsOf, usersOf } from "../../api/access";
+import { ACCESS_REFRESH_MS, aclsOf, keysOf, userGroupsOf, usersOf } from "../../api/access";
 import { useClusterId } from "../../api/useClusterId";
 import { Button } from "../../design/Controls";
 import { Empty, PageHead, Panel } from "../../design/Panel";
 import { Failure, failureOf, Pending } from "../../design/Pending";
 import { Tag } from "../../design/Status";
-import { type Column, Table } from "../../design/Table";
+import { ListTable } from "../../design/ListTable";
+import type { Column } from "../../design/Table";
 import { plural } from "../../format/numbers";
 import { mayOnCluster, type Session, useSession } from "../../session/session";
 import { AclList } from "./Acls";
@@ -68,13 +69,12 @@ export function Security() {
   const navigate = route.useNavigate();
   const clusterId = useClusterId();
   const session = useSession();
-  const cache = useQueryClient();
   const [isAdding, setAdding] = useState(false);
-  const enabled = clusterId !== undefined;
-  const users = useQuery({ queryKey: ["access", "users"], queryFn: () => usersOf(clusterId!), enabled });
-  const acls = useQuery({ queryKey: ["access", "acls"], queryFn: () => aclsOf(clusterId!), enabled });
-  const keys = useQuery({ queryKey: ["access", "keys"], queryFn: () => keysOf(clusterId!), enabled });
-  const groups = useQuery({ queryKey: ["access", "groups"], queryFn: () => userGroupsOf(clusterId!), enabled });
+  const polled = { enabled: clusterId !== undefined, refetchInterval: ACCESS_REFRESH_MS };
+  const users = useQuery({ queryKey: ["access", "users"], queryFn: () => usersOf(clusterId!), ...polled });
+  const acls = useQuery({ queryKey: ["access", "acls"], queryFn: () => aclsOf(clusterId!), ...polled });
+  const keys = useQuery({ queryKey: ["access", "keys"], queryFn: () => keysOf(clusterId!), ...polled });
+  const groups = useQuery({ queryKey: ["access", "groups"], queryFn: () => userGroupsOf(clusterId!), ...polled });
   const isOpen = failureOf(acls)?.error_code === NO_AUTHORIZER;
 
   if (
@@ -90,9 +90,8 @@ export function Security() {
   const chosen = people.find((person) => person.name === user);
   const mayChange = mayOnCluster(session, "ALTER");
   const show = (search: { user?: string; group?: string }, query = q, replace = false) =>
-    void navigate({ search: { ...search, ...(query === "" ? {} : { q: query }) }, replace, resetScroll: !replace });
+    void navigate({ search: { ...search, ...(query === "" ? {} : { q: query }) }, replace, resetScroll: false });
   const selection = { ...(user === undefined ? {} : { user }), ...(group === undefined ? {} : { group }) };
-  const refresh = () => void cache.invalidateQueries({ queryKey: ["access"] });
 
   return (
     <>
@@ -121,7 +120,7 @@ export function Security() {
         <Failure of={keys} title="The API keys could not be loaded" />
         <Failure of={groups} title="The user groups could not be loaded" />
         <Panel title="Users" flush>
-          <Table
+          <ListTable
             label="Users"
             columns={[...COLUMNS, keysColumn(session)].filter(
               ({ key }) =>
@@ -131,9 +130,9 @@ export function Security() {
                   (key === "groups" && groups.isError)
                 ),
             )}
-            count={people.length}
-            rowAt={(index) => people[index]}
-            keyAt={(index) => people[index]?.name ?? index}
+            rows={people}
+            keyOf={(person) => person.name}
+            textOf={({ name, groups }) => [name, ...groups].join(" ")}
             onRow={(person) => show({ user: person.name })}
             isMarked={(person) => person.name === user}
             empty={<Empty title="No users yet" />}
@@ -146,7 +145,6 @@ export function Security() {
             clusterId={clusterId}
             hasAuthorizer={!isOpen}
             mayChange={mayChange}
-            onChanged={refresh}
           />
         )}
         {groups.data !== undefined && (
@@ -157,7 +155,6 @@ export function Security() {
             clusterId={clusterId}
             hasAuthorizer={!isOpen}
             mayChange={mayChange}
-            onChanged={refresh}
           />
         )}
         {acls.data !== undefined && (
@@ -168,7 +165,6 @@ export function Security() {
             onSelect={(acl) => show(namedBy(acl.principal))}
             clusterId={clusterId}
             mayChange={mayChange}
-            onChanged={refresh}
           />
         )}
         <Question key={`question ${user}`} user={user ?? ""} />
@@ -176,7 +172,7 @@ export function Security() {
           <Quotas clusterId={clusterId} mayChange={mayOnCluster(session, "ALTER_CONFIGS")} />
         )}
       </div>
-      {isAdding && <PasswordDialog clusterId={clusterId} onClose={() => setAdding(false)} onDone={refresh} />}
+      {isAdding && <PasswordDialog clusterId={clusterId} onClose={() => setAdding(false)} />}
     </>
   );
 }

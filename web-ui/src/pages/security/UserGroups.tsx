@@ -3,7 +3,9 @@ import { addMember, removeMember } from "../../api/access";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import { Empty, Panel } from "../../design/Panel";
-import { type Column, Table } from "../../design/Table";
+import { ListTable } from "../../design/ListTable";
+import { Selected } from "../../design/Selected";
+import type { Column } from "../../design/Table";
 import { AclTable, type Editable } from "./Acls";
 import { AddAcl } from "./AddAcl";
 import type { Group } from "./byUser";
@@ -45,7 +47,7 @@ function AddMember({
 }
 
 function GroupPanel({ group, hasAuthorizer, ...editable }: Editable & { group: Group; hasAuthorizer: boolean }) {
-  const { clusterId, mayChange, onChanged } = editable;
+  const { clusterId, mayChange } = editable;
   const [isAdding, setAdding] = useState(false);
   const [removed, setRemoved] = useState<string | null>(null);
   const principal = `Group:${group.name}`;
@@ -56,20 +58,19 @@ function GroupPanel({ group, hasAuthorizer, ...editable }: Editable & { group: G
       actions={mayChange && hasAuthorizer && <Button onClick={() => setAdding(true)}>Add ACL</Button>}
     >
       <AclTable owner={principal} acls={group.acls} empty={<Empty title="No ACLs name this group" />} {...editable} />
-      <Table
+      <ListTable
         label={`Members of ${group.name}`}
         columns={
           mayChange
             ? [MEMBER, removalColumn<string>("Remove", setRemoved, (member) => `Remove member ${member}`)]
             : [MEMBER]
         }
-        count={group.members.length}
-        rowAt={(index) => group.members[index]}
+        rows={group.members}
+        keyOf={(member) => member}
+        textOf={(member) => member}
         empty={<Empty title="No members are managed here">Members that come from a token claim are not listed.</Empty>}
       />
-      {isAdding && (
-        <AddAcl clusterId={clusterId} principal={principal} onClose={() => setAdding(false)} onDone={onChanged} />
-      )}
+      {isAdding && <AddAcl clusterId={clusterId} principal={principal} onClose={() => setAdding(false)} />}
       {removed !== null && (
         <ConfirmRemoval
           title={`Remove ${removed} from ${group.name}?`}
@@ -77,7 +78,6 @@ function GroupPanel({ group, hasAuthorizer, ...editable }: Editable & { group: G
           action="Remove member"
           change={removeMember(clusterId, group.name, removed)}
           onClose={() => setRemoved(null)}
-          onDone={onChanged}
         />
       )}
     </Panel>
@@ -106,11 +106,12 @@ export function UserGroups({
         flush
         actions={editable.mayChange && <Button onClick={() => setAdding(true)}>Add member</Button>}
       >
-        <Table
+        <ListTable
           label="User groups"
           columns={COLUMNS}
-          count={groups.length}
-          rowAt={(index) => groups[index]}
+          rows={groups}
+          keyOf={(group) => group.name}
+          textOf={({ name, members }) => [name, ...members].join(" ")}
           onRow={(group) => onSelect(group.name)}
           isMarked={(group) => group === chosen}
           empty={<Empty title="No user groups" />}
@@ -120,15 +121,14 @@ export function UserGroups({
             clusterId={editable.clusterId}
             selected={selected ?? ""}
             onClose={() => setAdding(false)}
-            onDone={(group) => {
-              editable.onChanged();
-              onSelect(group);
-            }}
+            onDone={onSelect}
           />
         )}
       </Panel>
       {chosen !== undefined && (
-        <GroupPanel key={chosen.name} group={chosen} hasAuthorizer={hasAuthorizer} {...editable} />
+        <Selected key={chosen.name} label="Selected group">
+          <GroupPanel group={chosen} hasAuthorizer={hasAuthorizer} {...editable} />
+        </Selected>
       )}
     </>
   );

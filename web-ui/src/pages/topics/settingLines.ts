@@ -25,3 +25,12 @@ export const settingPairs = (settings: Record<string, string>): string[] =>
   Object.entries(settings).map(([name, value]) => `${name}=${value}`);
 
 export const writeSettings = (settings: Record<string, string>): string => settingPairs(settings).join("\n");
+
+/** The settings that differ from those before. One that was removed is null. */
+export function changedSettings(
+  before: Record<string, string>,
+  after: Record<string, string>,
+): Record<string, string | null> {
+  const names = Object.keys({ ...before, ...after }).filter((name) => before[name] !== after[name]);
+  return Object.fromEntries(names.map((name) => [name, after[name] ?? null]));
+}

@@ -9,7 +9,8 @@ import { Button } from "../../design/Controls";
 import { Notice, PageHead, Panel } from "../../design/Panel";
 import { Pending } from "../../design/Pending";
 import { Status, Tag } from "../../design/Status";
-import { type Column, Table } from "../../design/Table";
+import { ListTable } from "../../design/ListTable";
+import type { Column } from "../../design/Table";
 import { grouped, plural } from "../../format/numbers";
 import { duration } from "../../format/times";
 import { useLive } from "../../live/useLive";
@@ -53,7 +54,7 @@ export function Transactions() {
     {
       key: "id",
       title: "Transactional ID",
-      width: "minmax(180px, 1.4fr)",
+      width: "minmax(150px, 1.4fr)",
       cell: (row) =>
         row.id == null ? <Tag tone="bad">unknown to coordinators</Tag> : <span className={styles.name}>{row.id}</span>,
     },
@@ -89,7 +90,7 @@ export function Transactions() {
     {
       key: "partitions",
       title: "Partitions",
-      width: "minmax(200px, 1.6fr)",
+      width: "minmax(140px, 1.6fr)",
       cell: (row) => <Partitions partitions={row.partitions} />,
     },
     {
@@ -123,13 +124,19 @@ export function Transactions() {
       </PageHead>
       <Panel flush>
         {total > items.length && <Notice>Only the oldest {grouped(items.length)} transactions are listed.</Notice>}
-        <Table
+        <ListTable
           label="Open transactions"
           columns={columns}
-          count={items.length}
-          rowAt={(index) => items[index]}
-          keyAt={(index) => `${items[index]?.id ?? ""} ${items[index]?.producerId ?? index}`}
-          height="calc(100vh - 168px)"
+          rows={items}
+          keyOf={(row) => `${row.id ?? ""} ${row.producerId}`}
+          textOf={(row) =>
+            [
+              nameOf(row),
+              row.producerId,
+              ...row.partitions.map(({ topic, partition }) => `${topic}-${partition}`),
+            ].join(" ")
+          }
+
           empty={
             <NoneVisible things="open transactions" title="No open transactions">
               A producer with a <code>transactional.id</code> is listed here from its first record until it commits or

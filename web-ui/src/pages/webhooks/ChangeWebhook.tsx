@@ -2,6 +2,10 @@ import { useState } from "react";
 import type { Plan } from "../../api/plan";
 import { changeWebhook, type Webhook } from "../../api/webhooks";
 import { Confirm } from "../../design/Confirm";
+import { NumberField } from "../../design/Controls";
+import { numberIn } from "../../format/numbers";
+import { otherSettings } from "../queues/selection";
+import { useEditedSettings } from "../topics/useEditedSettings";
 import { useWebhookFields } from "./useWebhookFields";
 import { webhookCommand } from "./webhookCommand";
 
@@ -16,6 +20,14 @@ export function ChangeWebhook({
 }) {
   const [shownUrl] = useState(webhook.url);
   const { change, fields } = useWebhookFields(webhook.targets, webhook);
+  const { changes: configs, field } = useEditedSettings(otherSettings(webhook.queue?.configs));
+  const [shownConcurrency] = useState(String(webhook.concurrency));
+  const [typedConcurrency, setConcurrency] = useState(shownConcurrency);
+  const concurrency = numberIn(typedConcurrency, 1);
+  const more = {
+    ...(configs !== null && Object.keys(configs).length > 0 && { configs }),
+    ...(concurrency !== null && typedConcurrency !== shownConcurrency && { concurrency }),
+  };
   // The request always has the URL, and would undo another user's change of it.
   const mismatch = ({ targets }: Plan) => {
     if (targets[0]?.revision == null) return "The webhook was deleted. Reload the page.";
@@ -29,13 +41,25 @@ export function ChangeWebhook({
       title={`Change the webhook ${webhook.name}`}
       onClose={onClose}
       action="Save"
-      change={change === null ? "Change a field, and correct the marked ones." : changeWebhook(webhook, change)}
+      change={
+        change === null || configs === null || concurrency === null
+          ? "Correct the marked field."
+          : changeWebhook(webhook, { ...change, ...more })
+      }
       mismatch={mismatch}
       isSecret={change?.headers !== undefined}
-      command={webhookCommand(webhook, change)}
+      command={Object.keys(more).length > 0 ? undefined : webhookCommand(webhook, change)}
       onDone={onDone}
     >
       {fields}
+      <NumberField
+        label="Concurrency"
+        hint="The highest number of requests at a time"
+        min={1}
+        value={typedConcurrency}
+        onChange={setConcurrency}
+      />
+      {field}
     </Confirm>
   );
 }

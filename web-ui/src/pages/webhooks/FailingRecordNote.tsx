@@ -3,7 +3,7 @@ import { type FailingRecord, skipRecord } from "../../api/webhooks";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import type { ShellCommand } from "../../format/shell";
-import { dateTime } from "../../format/times";
+import { clock, dateTime } from "../../format/times";
 
 interface FailingRecordProps {
   /** That of a webhook or a target. */
@@ -22,6 +22,7 @@ export function FailingRecordNote({ path, record, commandFor, onDone }: FailingR
       {record != null && (
         <p>
           Offset {record.offset} of partition {record.partition} has failed since {dateTime(Date.parse(record.since))}.{" "}
+          {record.next_attempt !== undefined && `The next retry is at ${clock(Date.parse(record.next_attempt))}. `}
           <Button onClick={() => setSkipped(record)}>Skip record</Button>
         </p>
       )}

@@ -12,7 +12,6 @@ import { plural } from "../../format/numbers";
 import { SigningSecret } from "./SigningSecret";
 import { CreateTarget } from "./TargetDialogs";
 import { TargetPanel } from "./TargetPanel";
-import { useRefresh } from "./useRefresh";
 import styles from "./Webhooks.module.css";
 import { targetSignal } from "./webhookState";
 
@@ -53,7 +52,6 @@ const COLUMNS: Column<Target>[] = [
 export function TargetList({ webhook }: { webhook: Webhook }) {
   const { key } = route.useSearch();
   const navigate = route.useNavigate();
-  const refresh = useRefresh();
   const [query, setQuery] = useState<Omit<TargetQuery, "after">>({ prefix: "", state: "" });
   /** The `after` of each page up to the current one. */
   const [starts, setStarts] = useState<string[]>([]);
@@ -145,7 +143,6 @@ export function TargetList({ webhook }: { webhook: Webhook }) {
           onClose={() => setCreating(false)}
           onDone={(target) => {
             setCreated(target);
-            refresh();
             select(target.key);
           }}
         />

@@ -15,7 +15,6 @@ import { Attempts } from "./Attempts";
 import { FailingRecordNote } from "./FailingRecordNote";
 import { RotateSecret, SigningSecret } from "./SigningSecret";
 import { ChangeTarget } from "./TargetDialogs";
-import { useRefresh } from "./useRefresh";
 import { useTest } from "./useTest";
 import styles from "./Webhooks.module.css";
 import { targetSentence, targetSignal } from "./webhookState";
@@ -36,20 +35,16 @@ export function TargetPanel({
     refetchInterval: REFRESH_MS,
     gcTime: 0,
   });
-  const refresh = useRefresh();
   const test = useTest(path);
   const [action, setAction] = useState<"change" | "resume" | "replay" | "rotate" | "delete" | null>(null);
   const [secret, setSecret] = useState<string | null>(null);
-  const [summary, setSummary] = useState<string | null>(null);
+  const [summary, report] = useState<string | null>(null);
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={4} />;
 
   const target = found.data;
   const named = { name: targetKey, path };
   const close = () => setAction(null);
-  const report = (words: string) => {
-    setSummary(words);
-    refresh();
-  };
+
   return (
     <Selected label="Selected target">
       <Panel
@@ -123,10 +118,7 @@ export function TargetPanel({
           isDanger
           change={deleteTarget(path)}
           onClose={close}
-          onDone={() => {
-            onDeleted();
-            refresh();
-          }}
+          onDone={onDeleted}
         />
       )}
       {secret !== null && <SigningSecret name={targetKey} secret={secret} onClose={() => setSecret(null)} />}

@@ -1,5 +1,6 @@
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { deleteWebhook, type Webhook, webhookReader } from "../../api/webhooks";
+import { deleteWebhook, readWebhook, REFRESH_MS, type Webhook, webhookReader, WEBHOOKS_KEY } from "../../api/webhooks";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import { Menu } from "../../design/Menu";
@@ -7,48 +8,57 @@ import { Fact, Facts, Panel } from "../../design/Panel";
 import { Selected } from "../../design/Selected";
 import { Status } from "../../design/Status";
 import { taffrail } from "../../format/shell";
-import { DeadLetterList } from "../queues/DeadLetterList";
+import { QueueProblems } from "../queues/QueueProblems";
 import { SelectionFacts } from "../queues/SelectionFacts";
-import { LookUpRecord } from "../support/LookUpRecord";
-import { ReplaySince } from "../support/ReplaySince";
+import { useQueueActions } from "../queues/useQueueActions";
 import { Attempts } from "./Attempts";
 import { ChangeWebhook } from "./ChangeWebhook";
 import { FailingRecordNote } from "./FailingRecordNote";
 import { RotateSecret, SigningSecret } from "./SigningSecret";
 import { TargetList } from "./TargetList";
-import { useRefresh } from "./useRefresh";
+
 import { useTest } from "./useTest";
 import styles from "./Webhooks.module.css";
-import { BODIES, targetCounts, webhookSignal } from "./webhookState";
+import { BODIES, targetCounts, webhookStatus } from "./webhookState";
 
 /** One webhook with its actions, and its recent attempts or its targets. */
-export function WebhookPanel({ webhook }: { webhook: Webhook }) {
+export function WebhookPanel({ listed }: { listed: Webhook }) {
+  const found = useQuery({
+    queryKey: [...WEBHOOKS_KEY, listed.group],
+    queryFn: ({ signal }) => readWebhook(listed, signal),
+    refetchInterval: REFRESH_MS,
+    gcTime: 0,
+  });
+  const webhook = found.isSuccess ? found.data : listed;
   const { topic, name, targets: hasTargets } = webhook;
   const reader = webhookReader(webhook);
-  const refresh = useRefresh();
+
   const test = useTest(reader.path);
-  const [action, setAction] = useState<"change" | "list" | "lookUp" | "replay" | "rotate" | "delete" | null>(null);
+  const [action, setAction] = useState<"change" | "rotate" | "delete" | null>(null);
   const [secret, setSecret] = useState<string | null>(null);
-  const [summary, setSummary] = useState<string | null>(null);
+  const [summary, report] = useState<string | null>(null);
   const close = () => setAction(null);
-  const report = (words: string) => {
-    setSummary(words);
-    refresh();
-  };
+  const shared = useQueueActions(
+    { topic, group: webhook.group, paused: webhook.queue?.paused ?? webhook.state === "paused" },
+    reader,
+    (webhook.queue?.delayed ?? 0) > 0 || webhook.state === "probing",
+    report,
+  );
   return (
     <Selected label="Selected webhook">
       <Panel
         title={name}
         actions={
           <>
-            <Button onClick={() => setAction("change")}>Change</Button>
-            <Button onClick={() => setAction("lookUp")}>Look up record</Button>
-            <Button onClick={() => setAction("list")}>Dead letters</Button>
+            <Button isBusy={found.isPending} onClick={() => setAction("change")}>
+              Change
+            </Button>
+            {shared.buttons}
             {!hasTargets && test.button}
             <Menu
               label="Actions"
               items={[
-                { name: "Send again since …", onSelect: () => setAction("replay") },
+                ...shared.menuItems,
                 !hasTargets && { name: "Rotate secret", onSelect: () => setAction("rotate") },
                 { name: "Delete webhook", isDanger: true, onSelect: () => setAction("delete") },
               ]}
@@ -57,6 +67,7 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
         }
       >
         <div className={styles.details}>
+          <QueueProblems queue={webhook} />
           <Facts>
             {hasTargets ? (
               <Fact name="Targets">{targetCounts(webhook)}</Fact>
@@ -73,7 +84,7 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
             <Fact name="Concurrency">{webhook.concurrency}</Fact>
             <Fact name="Gateway">{webhook.gateway ?? "none"}</Fact>
           </Facts>
-          {webhook.problem !== null && <Status signal={webhookSignal(webhook)}>{webhook.problem}</Status>}
+          {webhook.problem !== null && <Status signal={webhookStatus(webhook).signal}>{webhook.problem}</Status>}
           {webhook.warning != null && <Status signal="warn">{webhook.warning}</Status>}
           <FailingRecordNote
             path={reader.path}
@@ -84,6 +95,7 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
             onDone={report}
           />
           {test.result}
+          {shared.dialogs}
           {summary !== null && <output>{summary}</output>}
         </div>
       </Panel>
@@ -91,9 +103,6 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
       {action === "change" && (
         <ChangeWebhook webhook={webhook} onClose={close} onDone={() => report("The webhook was saved.")} />
       )}
-      {action === "list" && <DeadLetterList queue={webhook} onClose={close} />}
-      {action === "lookUp" && <LookUpRecord reader={reader} onClose={close} />}
-      {action === "replay" && <ReplaySince of={reader} onClose={close} onDone={report} />}
       {action === "rotate" && <RotateSecret of={reader} onClose={close} onDone={setSecret} />}
       {action === "delete" && (
         <Confirm
@@ -103,7 +112,6 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
           change={deleteWebhook(webhook)}
           command={taffrail("webhook delete", [topic, name])}
           onClose={close}
-          onDone={refresh}
         >
           {hasTargets && <p>All its targets and their secrets are deleted too.</p>}
         </Confirm>

@@ -6,18 +6,22 @@ import { Button } from "../../design/Controls";
 import { PageHead, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
-import { type Column, Table } from "../../design/Table";
-import { count, plural } from "../../format/numbers";
+import { ListTable } from "../../design/ListTable";
+import type { Column } from "../../design/Table";
+import { count, plural, upTo } from "../../format/numbers";
+import { problemsOfQueue, useProblems } from "../overview/useProblems";
 import { CreateWebhook } from "./CreateWebhook";
 import { SigningSecret } from "./SigningSecret";
 import { WebhookPanel } from "./WebhookPanel";
 import styles from "./Webhooks.module.css";
-import { pending, targetCounts, webhookSignal } from "./webhookState";
+import { isFailing, pending, targetCounts, webhookStatus } from "./webhookState";
 import { NoneVisible } from "../../design/NoneVisible";
 
 const route = getRouteApi("/webhooks");
 
-const COLUMNS: Column<Webhook>[] = [
+type Row = Webhook & { status: ReturnType<typeof webhookStatus> };
+
+const COLUMNS: Column<Row>[] = [
   {
     key: "name",
     title: "Webhook",
@@ -29,9 +33,9 @@ const COLUMNS: Column<Webhook>[] = [
   {
     key: "state",
     title: "State",
-    width: "90px",
+    width: "116px",
     narrowWidth: "96px",
-    cell: (row) => <Status signal={webhookSignal(row)}>{row.state}</Status>,
+    cell: ({ status }) => <Status signal={status.signal}>{status.words}</Status>,
   },
   {
     key: "pending",
@@ -42,7 +46,14 @@ const COLUMNS: Column<Webhook>[] = [
     cell: (row) => count(pending(row)),
   },
   { key: "delivered", title: "Delivered", width: "90px", numeric: true, cell: (row) => count(row.queue?.accepted) },
-  { key: "dead", title: "Dead letters", width: "90px", numeric: true, cell: (row) => count(row.queue?.dead_lettered) },
+  {
+    key: "dead",
+    title: "Dead letters",
+    hint: "dead letters that have not been resent; open them for the exact number",
+    width: "90px",
+    numeric: true,
+    cell: (row) => upTo(row.queue?.dead_letters_waiting),
+  },
   {
     key: "url",
     title: "Sends to",
@@ -66,9 +77,13 @@ export function Webhooks() {
     queryFn: ({ signal }) => readWebhooks(signal),
     refetchInterval: REFRESH_MS,
   });
+  const problems = useProblems();
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
-  const webhooks = found.data;
-  const failing = webhooks.filter((each) => webhookSignal(each) === "bad").length;
+  const webhooks = found.data.map((each) => ({
+    ...each,
+    status: webhookStatus(each, problemsOfQueue(problems, each)),
+  }));
+  const failing = webhooks.filter(isFailing).length;
   const chosen = webhooks.find(({ topic, name }) => topic === search.topic && name === search.name);
   return (
     <>
@@ -85,12 +100,12 @@ export function Webhooks() {
       </PageHead>
       <div className={styles.page}>
         <Panel flush>
-          <Table
+          <ListTable
             label="Webhooks"
             columns={COLUMNS}
-            count={webhooks.length}
-            rowAt={(index) => webhooks[index]}
-            keyAt={(index) => webhooks[index]?.group ?? index}
+            rows={webhooks}
+            keyOf={(row) => row.group}
+            textOf={({ name, topic, status, url }) => `${name} ${topic} ${status.words} ${url ?? ""}`}
             onRow={({ topic, name }) => void navigate({ search: { topic, name }, resetScroll: false })}
             isMarked={(row) => row === chosen}
             empty={
@@ -101,14 +116,14 @@ export function Webhooks() {
             }
           />
         </Panel>
-        {chosen !== undefined && <WebhookPanel key={chosen.group} webhook={chosen} />}
+        {chosen !== undefined && <WebhookPanel key={chosen.group} listed={chosen} />}
       </div>
       {isCreating && (
         <CreateWebhook
           onClose={() => setCreating(false)}
           onDone={(webhook) => {
             setCreated(webhook);
-            void found.refetch();
+
             void navigate({ search: { topic: webhook.topic, name: webhook.name }, resetScroll: false });
           }}
         />

@@ -4,13 +4,11 @@ import { sendTest } from "../../api/webhooks";
 import { Button } from "../../design/Controls";
 import { ProblemNote } from "../../design/Panel";
 import { Status } from "../../design/Status";
-import { useRefresh } from "./useRefresh";
 import { attemptSignal, resultOf } from "./webhookState";
 
 /** The button that sends a test request to a webhook or target, and the result. */
 export function useTest(path: string): { button: ReactNode; result: ReactNode } {
-  const refresh = useRefresh();
-  const { run, isRunning, problem, result } = useAction(() => sendTest(path).finally(refresh));
+  const { run, isRunning, problem, result } = useAction(() => sendTest(path));
   return {
     button: (
       <Button isBusy={isRunning} onClick={() => run()}>

@@ -1,7 +1,9 @@
 import type { Target } from "../../api/targets";
+import type { HealthProblem } from "../../api/types";
 import type { Attempt, Webhook, WebhookState } from "../../api/webhooks";
 import type { Signal } from "../../design/Status";
 import { grouped, plural } from "../../format/numbers";
+import { problemWords } from "../queues/queueState";
 
 export const BODIES: Record<Webhook["body"], string> = { record: "The whole record", value: "Only the value" };
 
@@ -13,8 +15,22 @@ const SIGNALS: Record<WebhookState, Signal> = {
   unknown: "warn",
 };
 
-export const webhookSignal = ({ state, problem }: Pick<Webhook, "state" | "problem">): Signal =>
-  state === "active" && problem !== null ? "warn" : SIGNALS[state];
+type Standing = Pick<Webhook, "state" | "problem" | "failing_record">;
+
+/** That includes a webhook that its receiver has paused with status 410. */
+export const isFailing = ({ state, problem, failing_record }: Standing): boolean =>
+  state !== "unknown" && (SIGNALS[state] === "bad" || problem !== null || failing_record != null);
+
+export function webhookStatus(
+  webhook: Standing,
+  problems: Pick<HealthProblem, "type">[] = [],
+): { signal: Signal; words: string } {
+  const { state } = webhook;
+  if (isFailing(webhook))
+    return { signal: "bad", words: state === "active" || state === "probing" ? "failing" : state };
+  const words = state === "active" ? problemWords(problems) : null;
+  return words === null ? { signal: SIGNALS[state], words: state } : { signal: "warn", words };
+}
 
 export const attemptSignal = ({ outcome }: Pick<Attempt, "outcome">): Signal =>
   outcome === "delivered" ? "ok" : "bad";

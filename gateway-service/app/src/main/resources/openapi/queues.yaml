@@ -165,7 +165,7 @@ components:
         discarded: {type: [integer, 'null'], format: int64}
         lost_offsets: {type: [integer, 'null'], format: int64}
         oldest_age_ms: {type: [integer, 'null'], format: int64}
-        dead_letters_waiting: {type: [integer, 'null'], format: int64, description: Only in lists. An upper limit of the dead letters that have not been redriven.}
+        dead_letters_waiting: {type: [integer, 'null'], format: int64, description: Only in lists of queues and webhooks. An upper limit of the dead letters that have not been redriven.}
         partitions: {type: array, items: {$ref: '#/components/schemas/WorkQueuePartition'}}
         configs: {type: object, additionalProperties: {type: string}}
     WorkQueuePartition:

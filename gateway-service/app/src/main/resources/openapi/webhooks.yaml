@@ -207,6 +207,22 @@ paths:
       responses:
         '200': {description: 'Where the replay starts.', content: {application/json: {schema: {$ref: '#/components/schemas/Replay'}}}}
         '404': {description: 'No such queue.'}
+  /topics/{topic}/queues/{group}/retry:
+    post:
+      tags: [queues]
+      summary: Retry the failed records of a queue now
+      description: Ends the delays of the records that wait for a retry.
+      responses:
+        '204': {description: 'The delays have ended.'}
+        '404': {description: 'No such queue.'}
+  /topics/{topic}/webhooks/{name}/retry:
+    post:
+      tags: [webhooks]
+      summary: Retry the failed records of a webhook now
+      description: Ends the delays of the records that wait for a retry.
+      responses:
+        '204': {description: 'The delays have ended.'}
+        '404': {description: 'No such webhook.'}
 components:
   schemas:
     WebhookSettings:
@@ -259,6 +275,7 @@ components:
         partition: {type: integer, format: int32}
         offset: {type: integer, format: int64}
         since: {type: string, format: date-time}
+        next_attempt: {type: string, format: date-time, description: Only in the description of one webhook while the record waits for its retry.}
     WebhookTargetCounts:
       type: object
       required: [total, failing, disabled]

@@ -657,7 +657,10 @@ final class Queue {
             rewinds++;
             return state.rewindKey(keyHash, from);
         }
-        if (from == SharePartition.NONE || from >= state.frontier()) {
+        if (from == SharePartition.NONE) {
+            return state.endDelays();
+        }
+        if (from >= state.frontier()) {
             return QueueResult.UNCHANGED;
         }
         noteChange();

@@ -63,7 +63,12 @@ public final class UserGroupCommand {
         GatewayClient gateway = cluster.gateway();
         String clusterPath = gateway.clusterPath();
         for (String user : users) {
-            gateway.send("PUT", clusterPath + "/" + path(group, user), null);
+            String member = clusterPath + "/" + path(group, user);
+            gateway.send("PUT", member + "?dry_run=true", null)
+                    .path("effects")
+                    .forEach(each ->
+                            System.err.println("Warning: " + Output.text(each.path("text"))));
+            gateway.send("PUT", member, null);
             output.print(
                     Map.of("group_name", name(group), "user_name", user),
                     "added " + user + " to " + name(group));

@@ -2,6 +2,7 @@ package io.taffrail.cli.connector;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.plan.ConnectorNames;
 import io.taffrail.plan.ConnectorSecrets;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
@@ -174,6 +175,7 @@ public final class Connectors {
     }
 
     static String path(String name) {
+        ConnectorNames.require(name);
         return "/connectors/" + GatewayClient.encoded(name);
     }
 }

@@ -299,6 +299,14 @@ public final class QueueAdminCommand {
     }
 
     @Command(
+            name = "retry",
+            description = "Retry the failed records now, instead of after their delays.",
+            mixinStandardHelpOptions = true)
+    int retry(@Mixin Target target) throws InterruptedException {
+        return target.retry();
+    }
+
+    @Command(
             name = "replay",
             description = "Deliver all records since a time again. It skips no unfinished record.",
             mixinStandardHelpOptions = true)

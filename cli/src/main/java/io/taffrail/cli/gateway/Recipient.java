@@ -117,6 +117,12 @@ abstract class Recipient {
         return 0;
     }
 
+    int retry() throws InterruptedException {
+        send("POST", "/retry");
+        output.print(identity(), sentence("ended the retry delays of"));
+        return 0;
+    }
+
     int rotate(String overlap, OwnSecret secret, DryRunOptions planned)
             throws InterruptedException {
         Map<String, @Nullable Object> body = secret.body();

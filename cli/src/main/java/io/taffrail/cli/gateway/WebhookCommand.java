@@ -216,6 +216,14 @@ public final class WebhookCommand {
     }
 
     @Command(
+            name = "retry",
+            description = "Retry the failed records now, instead of after their delays.",
+            mixinStandardHelpOptions = true)
+    int retry(@Mixin Webhook webhook) throws InterruptedException {
+        return webhook.retry();
+    }
+
+    @Command(
             name = "replay",
             description = "Deliver all records since a time again. It skips no unfinished record.",
             mixinStandardHelpOptions = true)

@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Effect(String text, boolean isLoss) {
 
+    public static final Effect CONNECTOR_DELETED =
+            new Effect(
+                    "Its offsets are kept, but retention stops waiting for a sink's records.",
+                    true);
+
     public static final Effect HIDDEN_READERS =
             note("Readers that you may not describe are not listed.");
     public static final Effect HIDDEN_OFFSETS =

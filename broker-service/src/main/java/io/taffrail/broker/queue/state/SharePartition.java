@@ -348,6 +348,14 @@ public final class SharePartition {
         return QueueResult.DONE;
     }
 
+    /** Makes all records that wait for a retry available. */
+    public QueueResult endDelays() {
+        List<Run> delayed = runs.timers.stream().filter(run -> run.state == State.DELAYED).toList();
+        delayed.forEach(run -> runs.set(run, State.AVAILABLE, 0));
+        hasChanged |= !delayed.isEmpty();
+        return delayed.isEmpty() ? QueueResult.UNCHANGED : QueueResult.DONE;
+    }
+
     /**
      * Finishes the key's records before the frontier. Their locks end. It must be repeated if the
      * keys of some records have not been read yet.

@@ -61,7 +61,7 @@ public record QueueCommand(
         PASS,
         /**
          * Makes the records from the item's offset on unfinished. With a key, it affects only that
-         * key, ends its delays, and the offset may be -1 for no record.
+         * key, and ends its delays. The offset -1 only ends delays.
          */
         REWIND,
         /** Reports the state of the record at the item's offset, which has the item's key. */

@@ -47,6 +47,19 @@ public final class QuotasController {
                                 .toList());
     }
 
+    /** Lists the quotas that name the caller. */
+    @GetMapping("/account/quotas")
+    Listing<Quota> listOwn(HttpServletRequest request, @PathVariable("cluster") String clusterId) {
+        String user = cluster.caller().caller().principal().name();
+        return new Listing<>(
+                "KafkaQuotaList",
+                Addresses.of(request, clusterId).list("account/quotas"),
+                cluster.image(clusterId).access().quotas().entrySet().stream()
+                        .filter(quota -> user.equals(quota.getKey().user()))
+                        .map(quota -> resource(clusterId, quota.getKey(), quota.getValue()))
+                        .toList());
+    }
+
     private static Quota resource(
             String clusterId, QuotaEntity entity, Map<String, Double> values) {
         return new Quota(

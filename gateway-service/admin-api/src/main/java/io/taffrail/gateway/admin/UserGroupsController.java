@@ -8,6 +8,8 @@ import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
@@ -66,10 +68,26 @@ public final class UserGroupsController {
             @PathVariable("cluster") String clusterId,
             @PathVariable("group") String group,
             @PathVariable("user") String user) {
-        cluster.image(clusterId);
+        MetadataImage image = cluster.image(clusterId);
         AccountChecks.requireNoPrefix(Principal.GROUP, group);
         AccountChecks.requireNoPrefix(Principal.USER, user);
+        PlanRequest.ofThread()
+                .confirm(() ->
+                        Plan.of("add_group_member", "group_name", group, "user_name", user)
+                                .withEffects(() -> unknownUser(image, user)));
         return set(group, user, true);
+    }
+
+    /**
+     * It is no error, because the cluster does not know the users of a provider or a certificate.
+     */
+    private List<Effect> unknownUser(MetadataImage image, String user) {
+        return UserRemoval.of(image, cluster.caller(), user).isEmpty()
+                ? List.of(
+                        Effect.note(
+                                "User %s has no password, API key or ACL. Check the name, unless the user authenticates with a token or a certificate."
+                                        .formatted(user)))
+                : List.of();
     }
 
     /** Removes a member. If that leaves no administrator with a password, force is required. */

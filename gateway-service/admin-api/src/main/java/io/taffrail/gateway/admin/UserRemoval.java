@@ -12,6 +12,7 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +31,7 @@ record UserRemoval(
         List<String> groups,
         List<Acl> acls,
         List<String> work,
+        List<String> quotas,
         boolean removesAcls,
         boolean isLastAdministrator) {
 
@@ -55,6 +57,12 @@ record UserRemoval(
                                         && acl.principal().equals(Principal.user(user)))
                         .toList(),
                 work(image, user),
+                access.quotas().entrySet().stream()
+                        .filter(each -> user.equals(each.getKey().user()))
+                        .flatMap(each -> each.getValue().keySet().stream())
+                        .distinct()
+                        .sorted()
+                        .toList(),
                 removesAcls,
                 rules.settings().areAclsOn()
                         && AccountChecks.administrators(access, sender).equals(List.of(user)));
@@ -112,9 +120,18 @@ record UserRemoval(
                                         "stored_work",
                                         String.join(",", work))),
                         salts + " " + acls)
-                .withEffects(() ->
-                        work.stream()
-                                .map(each -> Effect.note("This stops the " + each + "."))
-                                .toList());
+                .withEffects(this::effects);
+    }
+
+    private List<Effect> effects() {
+        List<Effect> effects = new ArrayList<>();
+        work.forEach(each -> effects.add(Effect.note("This stops the " + each + ".")));
+        if (!quotas.isEmpty()) {
+            effects.add(
+                    Effect.note(
+                            "The user's quotas (%s) are kept, and apply to a new user of this name."
+                                    .formatted(String.join(", ", quotas))));
+        }
+        return effects;
     }
 }

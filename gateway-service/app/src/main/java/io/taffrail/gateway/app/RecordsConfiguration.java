@@ -33,6 +33,7 @@ import io.taffrail.gateway.rest.inbound.InboundAdministration;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.read.AckEndpoint;
 import io.taffrail.gateway.rest.schedule.ScheduleEndpoint;
+import io.taffrail.gateway.rest.support.ImmediateRetries;
 import io.taffrail.gateway.rest.support.RecordEndpoint;
 import io.taffrail.gateway.rest.support.Replays;
 import io.taffrail.gateway.rest.v2.ConsumersServlet;
@@ -368,6 +369,7 @@ class RecordsConfiguration {
         inbound.addTo(servlet);
         new RecordEndpoint(webhooks.calls()).addTo(servlet);
         new Replays(webhooks.calls()).addTo(servlet);
+        new ImmediateRetries(webhooks.calls()).addTo(servlet);
         return new ServletRegistrationBean<>(servlet, "/topics", "/topics/*");
     }
 

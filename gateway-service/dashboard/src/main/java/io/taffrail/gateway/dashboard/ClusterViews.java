@@ -57,6 +57,7 @@ public final class ClusterViews {
      * @param page the relevant page: broker, brokers, topic, topics, group, groups, queues,
      *     connectors, topology or events
      * @param name the name of that broker, topic or group; null for the other pages
+     * @param topic the topic of a queue, or the one whose records a group loses; otherwise null
      * @param type as in an alert record
      */
     public record Problem(
@@ -67,6 +68,7 @@ public final class ClusterViews {
             String advice,
             String page,
             @Nullable String name,
+            @Nullable String topic,
             String type) {}
 
     /**

@@ -62,6 +62,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         SCHEDULE_FAILED("warn"),
         QUEUE_PROBLEM("warn"),
         QUEUE_LAG("warn"),
+        DEAD_LETTERS_WAITING("warn"),
         GROUP_REBALANCES("warn"),
         GROUP_STUCK("warn"),
         GROUP_LAG("warn"),
@@ -77,14 +78,14 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
     }
 
     /** The relevant dashboard page, and the name of the resource that it shows. */
-    record Page(String kind, @Nullable String name) {
+    record Page(String kind, @Nullable String name, @Nullable String topic) {
 
         static Page of(String kind) {
-            return new Page(kind, null);
+            return new Page(kind, null, null);
         }
 
         static Page of(String kind, Object name) {
-            return new Page(kind, name.toString());
+            return new Page(kind, name.toString(), null);
         }
     }
 
@@ -109,6 +110,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
                         advice,
                         page.kind,
                         page.name,
+                        page.topic,
                         impact.name().toLowerCase(Locale.ROOT)));
     }
 
@@ -119,12 +121,22 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
                     case GROUP_LAG -> "group";
                     case UNREAD_AT_RISK -> LossFindings.pageOf(alert);
                     case UPLOAD_ABANDONED, LINES_REJECTED -> "topic";
-                    case QUEUE_PROBLEM, QUEUE_LAG, WEBHOOK_BLOCKED, WEBHOOK_FAILING -> "queues";
+                    case QUEUE_PROBLEM,
+                            QUEUE_LAG,
+                            DEAD_LETTERS_WAITING,
+                            WEBHOOK_BLOCKED,
+                            WEBHOOK_FAILING ->
+                            "queues";
                     case INBOUND_BLOCKED, INBOUND_REJECTED, INBOUND_UNVERIFIED -> "inbound";
                     case CERTIFICATE_EXPIRES -> "brokers";
                     case MIRROR_STOPPED, MIRROR_PROBLEM, MIRROR_LAG -> "mirror";
                     default -> "connectors";
                 };
+        // The ids of these alerts are "risk/KIND/TOPIC/GROUP" and "KIND/TOPIC/NAME".
+        String topic =
+                impact == Impact.UNREAD_AT_RISK && !page.equals("groups")
+                        ? alert.id().split("/", -1)[2]
+                        : page.equals("queues") ? alert.id().split("/", -1)[1] : null;
         String what = alert.summary();
         return of(
                 impact,
@@ -134,7 +146,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
                 null,
                 alert.effect(),
                 alert.advice(),
-                new Page(page, alert.subject()));
+                new Page(page, alert.subject(), topic));
     }
 
     Alert toAlert() {
@@ -164,6 +176,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
                         problem.advice(),
                         problem.page(),
                         problem.name(),
+                        problem.topic(),
                         problem.type());
     }
 }

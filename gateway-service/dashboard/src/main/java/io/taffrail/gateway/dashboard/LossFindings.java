@@ -118,7 +118,9 @@ final class LossFindings {
                         + (isWrite
                                 ? " --cause " + key.kind().label()
                                 : " --group " + quoted(key.group())),
-                isWrite ? Page.of("topic", topic) : Page.of(pageOf(key.kind()), key.group()));
+                isWrite
+                        ? Page.of("topic", topic)
+                        : new Page(pageOf(key.kind()), key.group(), topic));
     }
 
     private static String quoted(String word) {

@@ -35,6 +35,8 @@ public final class ClusterNotices {
     /** It is not one of {@link #TYPES}, which count as failed deliveries. */
     public static final String UNREAD_AT_RISK = "unread_at_risk";
 
+    public static final String DEAD_LETTERS_WAITING = "dead_letters_waiting";
+
     private static final long AGE_MS_MAX = 1_000;
 
     /** A frozen gateway must not delay the other alerts. */
@@ -99,7 +101,9 @@ public final class ClusterNotices {
     }
 
     private static boolean isKnown(String type) {
-        return TYPES.contains(type) || type.equals(UNREAD_AT_RISK);
+        return TYPES.contains(type)
+                || type.equals(UNREAD_AT_RISK)
+                || type.equals(DEAD_LETTERS_WAITING);
     }
 
     private void poll(List<Integer> peers) {

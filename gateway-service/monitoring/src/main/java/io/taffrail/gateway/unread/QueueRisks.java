@@ -13,6 +13,7 @@ import io.taffrail.kernel.metadata.Loss;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.wire.GatewayNoticesResponse.Notice;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
 import java.util.ArrayList;
@@ -65,6 +66,20 @@ final class QueueRisks {
 
     List<Risk> risks() {
         return queues.values().stream().flatMap(each -> each.risks.stream()).toList();
+    }
+
+    /** One for each queue that has waiting dead letters, in a stable order. */
+    Stream<Notice> letterNotices(MetadataImage image, long nowMs) {
+        return queues.entrySet().stream()
+                .flatMap(each ->
+                        Stream.ofNullable(image.topic(each.getKey().topicId()))
+                                .flatMap(topic ->
+                                        each
+                                                .getValue()
+                                                .letters
+                                                .notice(topic.name(), nowMs)
+                                                .stream()))
+                .sorted(Comparator.comparing(Notice::id));
     }
 
     void check(RiskRules rules) {
@@ -160,6 +175,9 @@ final class QueueRisks {
             ofLetters(rules, group, topic, queue.letters.waiting()).ifPresent(found::add);
         } else if (hasLetters) {
             isComplete = false;
+        } else if (isComplete) {
+            // The queue may have been recreated since the last check.
+            queue.letters.forget();
         }
         if (!isComplete) {
             found.addAll(queue.risks);

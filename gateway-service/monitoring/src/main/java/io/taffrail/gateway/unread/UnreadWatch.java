@@ -119,6 +119,7 @@ public final class UnreadWatch {
                                     .formatted(nodeId, risks.size(), NOTICES_MAX),
                             "Delete the groups that are no longer needed."));
         }
+        queues.letterNotices(image, nowMs).limit(NOTICES_MAX).forEach(urgent::add);
         riskCount = risks.size();
         notices = List.copyOf(urgent);
     }

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.unread;
 
+import io.taffrail.gateway.alerts.ClusterNotices;
 import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.clusterclient.ReadCursor;
@@ -15,11 +16,13 @@ import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Loss;
+import io.taffrail.kernel.metadata.LossSentences;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.DeadLetter;
 import io.taffrail.protocol.wire.ExpiredRange;
+import io.taffrail.protocol.wire.GatewayNoticesResponse.Notice;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
 import java.util.ArrayList;
@@ -27,6 +30,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -71,12 +75,33 @@ final class WaitingLetters {
         this.access = access;
     }
 
+    void forget() {
+        letters.clear();
+    }
+
     int size() {
         return letters.size();
     }
 
     List<Letter> waiting() {
         return letters.stream().filter(each -> !goneSinceMs.containsKey(each)).toList();
+    }
+
+    /** Empty unless some wait. */
+    Optional<Notice> notice(String topic, long nowMs) {
+        return waiting().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Notice(
+                                "letters/" + topic + "/" + group,
+                                nowMs,
+                                ClusterNotices.DEAD_LETTERS_WAITING,
+                                group,
+                                LossSentences.subject(Loss.Kind.DEAD_LETTERS, group)
+                                        + " has dead letters of "
+                                        + topic,
+                                "Their records have failed, and are not delivered again.",
+                                "Remove the cause and redrive them, or dismiss them."));
     }
 
     /** Returns false if the progress of redrives is unknown. */

@@ -116,6 +116,19 @@ public final class WebhookWorkers implements AutoCloseable {
         before.forEach(this::retire);
     }
 
+    /** Replaces a worker that is slowed down, because a new one starts at the usual rate. */
+    public synchronized void endSlowdown(Webhook.Id id) {
+        follow();
+        if (running.get(id) instanceof Running old
+                && old.worker.status().state() == WebhookStatus.State.PROBING
+                && followed.access().webhooks().get(id) instanceof Webhook webhook
+                && services.queues().directory()
+                        instanceof CallResult.Success<WorkQueue.Directory>(var queues)) {
+            running.put(id, start(webhook, old.assignment, queues, old));
+            retire(id, old);
+        }
+    }
+
     private Running start(
             Webhook webhook,
             Assignment assignment,

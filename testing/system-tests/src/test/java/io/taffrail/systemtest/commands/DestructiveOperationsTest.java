@@ -57,11 +57,11 @@ class DestructiveOperationsTest {
      */
     private static final Pattern HARMLESS_ROUTES =
             Pattern.compile(
-                    "POST /topics/(?!.*/(rotate|dismiss|replay)).*|PUT /topics/.*/table/.*|POST /(tokens|transactions|inbound/.*)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|connectors|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|losses:dismiss|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
+                    "POST /topics/(?!.*/(rotate|dismiss|replay)).*|PUT /topics/.*/table/.*|POST /(tokens|transactions|inbound/.*)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|connectors|topics/.*/follow)|\\w+ /ui/v1/session|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|losses:dismiss|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
-                    ".* (list|describe|get|check|infer|plugins|export)|topic create|connector (install|verify)|backup (create|verify)|restore|mirror (run|status|verify)|queue redrive|(queue|webhook) (record|resend)|loss dismiss|webhook (target )?(test|attempts|skip)|webhook target resume|inbound results|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|export|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
+                    ".* (list|describe|get|check|infer|plugins|export)|topic create|connector (install|verify)|backup (create|verify)|restore|mirror (run|status|verify)|queue redrive|(queue|webhook) (record|resend|retry)|loss dismiss|webhook (target )?(test|attempts|skip)|webhook target resume|inbound results|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|export|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
 
     /** They need several nodes. The gateway's MultiNodePlansTest runs them. */
     private static final Set<String> MULTI_NODE_ROUTES =

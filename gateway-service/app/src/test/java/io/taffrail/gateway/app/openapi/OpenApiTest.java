@@ -38,6 +38,8 @@ class OpenApiTest {
                     "/v3/clusters/{cluster}/brokers/{broker}/decommission",
                     "/topics/{topic}/webhooks/{name}/skip",
                     "/topics/{topic}/webhooks/{name}/test",
+                    "/topics/{topic}/webhooks/{name}/retry",
+                    "/topics/{topic}/queues/{group}/retry",
                     "/topics/{topic}/webhooks/{name}/targets/{key}/test",
                     "/topics/{topic}/webhooks/{name}/targets/{key}/resume",
                     "/topics/{topic}/webhooks/{name}/targets/{key}/skip",

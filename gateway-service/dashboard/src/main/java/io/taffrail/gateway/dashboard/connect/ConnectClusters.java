@@ -4,6 +4,7 @@ import io.taffrail.certificate.FailureCauses;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import io.taffrail.protocol.security.ConnectionFailures;
 import java.net.URI;
@@ -15,16 +16,12 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +39,6 @@ public final class ConnectClusters implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final int TIMEOUT_S = 15;
     private static final long RESPONSE_BYTES_MAX = 16L << 20;
-    private static final int CONNECTORS_MAX = 1_000;
 
     private final Supplier<List<ConnectAddress>> addresses;
     private final Supplier<@Nullable String> ownAuthorization;
@@ -72,7 +68,7 @@ public final class ConnectClusters implements AutoCloseable {
     /**
      * @param id its zero-based index
      * @param problem why its connectors are unknown, or null
-     * @param total the number of connectors, of which up to 1,000 are listed
+     * @param total the number of connectors
      */
     public record ConnectCluster(
             int id,
@@ -86,7 +82,8 @@ public final class ConnectClusters implements AutoCloseable {
         PAUSE("PUT", "/pause"),
         RESUME("PUT", "/resume"),
         RESTART("POST", "/restart?includeTasks=true"),
-        RESTART_FAILED("POST", "/restart?includeTasks=true&onlyFailed=true");
+        RESTART_FAILED("POST", "/restart?includeTasks=true&onlyFailed=true"),
+        DELETE("DELETE", "");
 
         private final String method;
         private final String path;
@@ -120,11 +117,14 @@ public final class ConnectClusters implements AutoCloseable {
     private static ConnectCluster view(int id, ConnectAddress address, JsonNode connectors) {
         var byName = new TreeMap<String, JsonNode>();
         connectors.properties().forEach(each -> byName.put(each.getKey(), each.getValue()));
-        List<ConnectorView> shown = new ArrayList<>();
-        byName.entrySet().stream()
-                .limit(CONNECTORS_MAX)
-                .forEach(each -> shown.add(ConnectorView.of(each.getKey(), each.getValue())));
-        return new ConnectCluster(id, address.url(), null, byName.size(), shown);
+        return new ConnectCluster(
+                id,
+                address.url(),
+                null,
+                byName.size(),
+                byName.entrySet().stream()
+                        .map(each -> ConnectorView.of(each.getKey(), each.getValue()))
+                        .toList());
     }
 
     /**
@@ -139,102 +139,25 @@ public final class ConnectClusters implements AutoCloseable {
             var settings = new TreeMap<String, JsonNode>();
             config.properties().forEach(each -> settings.put(each.getKey(), each.getValue()));
             return new Plan(
-                    "change_connector",
-                    List.of(
-                            Plan.target(
-                                    "address",
-                                    address.url(),
-                                    "connector",
-                                    connector,
-                                    "change",
-                                    change)),
-                    settings.toString());
+                            "change_connector",
+                            List.of(
+                                    Plan.target(
+                                            "address",
+                                            address.url(),
+                                            "connector",
+                                            connector,
+                                            "change",
+                                            change)),
+                            settings.toString())
+                    .withEffects(() ->
+                            change == Change.DELETE
+                                    ? List.of(Effect.CONNECTOR_DELETED)
+                                    : List.of());
         });
         call(address, change.method, "/connectors/" + name + change.path, null);
     }
 
-    /**
-     * @param name the connector's class
-     * @param type source or sink
-     */
-    public record ConnectorPlugin(String name, String type) {
-        /** A worker also accepts the simple class name, with or without the suffix Connector. */
-        private boolean hasName(String given) {
-            String simple =
-                    name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
-            return name.equals(given) || simple.equals(given) || simple.equals(given + "Connector");
-        }
-    }
-
-    /** The connector classes that are installed on a cluster's workers. */
-    public List<ConnectorPlugin> plugins(int cluster) {
-        return call(address(cluster), "GET", "/connector-plugins", null)
-                .valueStream()
-                .map(each ->
-                        new ConnectorPlugin(
-                                each.path("class").asString(""), each.path("type").asString("")))
-                .sorted(Comparator.comparing(ConnectorPlugin::name))
-                .distinct()
-                .toList();
-    }
-
-    /**
-     * Creates a connector. It never replaces one.
-     *
-     * @throws ProblemException 400 if the settings are invalid, 409 if the connector exists
-     */
-    public void create(int cluster, String connector, Map<String, String> settings) {
-        ConnectAddress address = address(cluster);
-        var config = new TreeMap<>(settings);
-        String plugin = config.get("connector.class");
-        String named = config.put("name", connector);
-        if (connector.isBlank()) {
-            throw invalid("The connector's name is empty. Specify a name.");
-        }
-        if (named != null && !named.equals(connector)) {
-            throw invalid(
-                    "The setting name is %s, but the connector is named %s. Use the same name, or remove the setting."
-                            .formatted(named, connector));
-        }
-        if (plugin == null || plugin.isBlank()) {
-            throw invalid("connector.class is required. Set it to an installed connector.");
-        }
-        List<ConnectorPlugin> installed = plugins(cluster);
-        if (installed.stream().noneMatch(each -> each.hasName(plugin))) {
-            throw invalid(
-                    "The connector class %s is not installed. Use one of: %s."
-                            .formatted(
-                                    plugin,
-                                    installed.stream()
-                                            .map(ConnectorPlugin::name)
-                                            .collect(Collectors.joining(", "))));
-        }
-        // Unlike the rejection of a new connector, a validation names the setting of each error.
-        JsonNode validation =
-                call(
-                        address,
-                        "PUT",
-                        "/connector-plugins/" + encode(plugin) + "/config/validate",
-                        config);
-        List<String> errors = new ArrayList<>();
-        for (JsonNode each : validation.path("configs")) {
-            JsonNode value = each.path("value");
-            value.path("errors")
-                    .forEach(error ->
-                            errors.add(
-                                    value.path("name").asString("") + ": " + error.asString("")));
-        }
-        if (!errors.isEmpty()) {
-            throw invalid(String.join("\n", errors));
-        }
-        call(address, "POST", "/connectors", Map.of("name", connector, "config", config));
-    }
-
-    private static ProblemException invalid(String detail) {
-        return new ProblemException(Problem.badRequest(detail));
-    }
-
-    private ConnectAddress address(int cluster) {
+    ConnectAddress address(int cluster) {
         List<ConnectAddress> known = addresses.get();
         if (cluster < 0 || cluster >= known.size()) {
             throw new ProblemException(
@@ -247,12 +170,11 @@ public final class ConnectClusters implements AutoCloseable {
         return known.get(cluster);
     }
 
-    private static String encode(String segment) {
+    static String encode(String segment) {
         return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    private JsonNode call(
-            ConnectAddress address, String method, String path, @Nullable Object body) {
+    JsonNode call(ConnectAddress address, String method, String path, @Nullable Object body) {
         try {
             return send(address, method, path, body).join();
         } catch (CompletionException e) {

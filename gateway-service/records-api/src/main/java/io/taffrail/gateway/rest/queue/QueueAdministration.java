@@ -150,17 +150,22 @@ public final class QueueAdministration {
             WorkQueue.Listed each = found.get(i);
             Map<String, @Nullable Object> json =
                     summary(each.topic(), each.group(), orProblem(counts.get(i).join()));
-            json.put(WAITING, null);
-            if (json.get("dead_lettered") instanceof Long written) {
-                waiting.add(
-                        queue(call, each.topic(), each.group())
-                                .waitingDeadLetters(written)
-                                .thenAccept(count -> json.put(WAITING, count)));
-            }
+            waiting.add(addWaitingLetters(call, each.topic(), each.group(), json));
             queues.add(json);
         }
         waiting.forEach(CompletableFuture::join);
         send(call, 200, Map.of("queues", queues));
+    }
+
+    /** Completes when the count is in the queue's summary. */
+    public CompletableFuture<?> addWaitingLetters(
+            HttpCall call, String topic, String group, Map<String, @Nullable Object> summary) {
+        summary.put(WAITING, null);
+        return summary.get("dead_lettered") instanceof Long written
+                ? queue(call, topic, group)
+                        .waitingDeadLetters(written)
+                        .thenAccept(count -> summary.put(WAITING, count))
+                : CompletableFuture.completedFuture(null);
     }
 
     void describe(HttpCall call, String topic, String group) throws IOException {

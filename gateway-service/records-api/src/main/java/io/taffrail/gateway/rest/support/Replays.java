@@ -82,19 +82,24 @@ public final class Replays {
         }
     }
 
-    private void ofQueue(HttpCall call, String topic, String group, String name)
-            throws IOException, InterruptedException {
+    static WorkQueue rewindable(QueueServices services, HttpCall call, String topic, String group) {
         requireLevel(services.metadata().image());
         QueueAdministration.requireNotMirrored(services.metadata().image(), topic, group);
         WorkQueue queue = orProblem(services.directory()).of(topic, group, call.caller().now());
-        String since = since(calls.body(call));
-        Start start = start(topic, since);
         if (!orProblem(queue.exists().join())) {
             throw new ProblemException(
                     Problem.notFound(
                             "topic %s has no queue %s: create it, or list the queues at /topics/%s/queues"
                                     .formatted(topic, group, topic)));
         }
+        return queue;
+    }
+
+    private void ofQueue(HttpCall call, String topic, String group, String name)
+            throws IOException, InterruptedException {
+        WorkQueue queue = rewindable(services, call, topic, group);
+        String since = since(calls.body(call));
+        Start start = start(topic, since);
         confirm(
                 call,
                 "replay_queue",

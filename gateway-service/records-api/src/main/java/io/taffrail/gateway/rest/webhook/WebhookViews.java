@@ -21,8 +21,11 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.TokenGroups;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.protocol.wire.QueueCommand.Item;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.QueuedRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Webhooks and attempts as JSON. Nothing here contains a secret. */
 final class WebhookViews {
@@ -77,6 +81,7 @@ final class WebhookViews {
                         .toList();
         Map<Webhook.Id, Status> statuses = owners.statuses(call, topic, ids);
         List<Object> all = new ArrayList<>();
+        List<CompletableFuture<?>> waiting = new ArrayList<>();
         for (int i = 0; i < ids.size(); i++) {
             Webhook.Id id = ids.get(i);
             var json = definition(call, found.get(i), statuses);
@@ -84,15 +89,18 @@ final class WebhookViews {
                 counts.get(i)
                         .join()
                         .accept(
-                                known ->
-                                        addQueue(
-                                                json,
-                                                queues.summary(id.topic(), id.group(), known),
-                                                known),
+                                known -> {
+                                    var summary = queues.summary(id.topic(), id.group(), known);
+                                    addQueue(json, summary, known);
+                                    waiting.add(
+                                            queues.addWaitingLetters(
+                                                    call, id.topic(), id.group(), summary));
+                                },
                                 _ -> {});
             }
             all.add(json);
         }
+        waiting.forEach(CompletableFuture::join);
         return all;
     }
 
@@ -109,7 +117,29 @@ final class WebhookViews {
                                         queues.details(call, id.topic(), id.group(), known),
                                         known),
                         _ -> {});
+        if (json.get("failing_record") instanceof ObjectNode failing) {
+            addNextAttempt(call, id, failing);
+        }
         return json;
+    }
+
+    /** Only the queue's leader knows it. Without READ on the queue, it stays unknown. */
+    private void addNextAttempt(HttpCall call, Webhook.Id id, ObjectNode failing) {
+        var record =
+                Item.ofKey(
+                        failing.path("partition").asInt(), failing.path("offset").asLong(), null);
+        if (services.metadata().image().rulesLevel() >= RulesLevels.TARGETS
+                && services.directory()
+                                .thenRequest(all ->
+                                        all.of(id.topic(), id.group(), call.caller().now())
+                                                .inspect(record))
+                                .join()
+                        instanceof CallResult.Success<QueuedRecord>(var queued)
+                && queued.state() == QueuedRecord.State.DELAYED) {
+            failing.put(
+                    "next_attempt",
+                    Instant.ofEpochMilli(services.clock().nowMs() + queued.waitMs()).toString());
+        }
     }
 
     /**
