@@ -154,8 +154,12 @@ record Acl(
 
     /** The groups of a topic's webhooks belong to that topic, and the cluster to no prefix. */
     boolean isIn(Prefixes prefixes) {
-        return prefixes.match(type.equals(CLUSTER) ? "" : name)
-                || (type.equals("GROUP") && prefixes.match(name.replaceFirst("^webhook:", "")));
+        return prefixes.match(
+                switch (type) {
+                    case CLUSTER -> "";
+                    case "GROUP" -> name.replaceFirst("^" + Webhooks.GROUP_PREFIX, "");
+                    default -> name;
+                });
     }
 
     Map<String, @Nullable Object> json() {

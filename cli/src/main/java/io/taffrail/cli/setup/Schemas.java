@@ -40,11 +40,15 @@ final class Schemas implements Kind {
                     .forEach(each -> needed.add(RegistryView.target(entry.text("subject"), each)));
         }
         // A topic that is kept although the file does not name it also keeps its schemas.
-        api.get("/topics")
-                .valueStream()
-                .map(JsonNode::asString)
-                .filter(topic -> !planning.names(Section.TOPICS, topic))
-                .forEach(topic -> needed.addAll(List.of(topic + "-key", topic + "-value")));
+        Set<String> keptTopics =
+                api.get("/topics")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .filter(topic -> !planning.names(Section.TOPICS, topic))
+                        .collect(Collectors.toSet());
+        remaining.keySet().stream()
+                .filter(subject -> keptTopics.contains(topicOf(subject)))
+                .forEach(needed::add);
         // Each round deletes those that no remaining schema refers to.
         for (boolean isFirst = true; ; isFirst = false) {
             Set<String> referenced = referenced(remaining);
@@ -70,6 +74,11 @@ final class Schemas implements Kind {
                         () -> api.find("DELETE", path, null));
             }
         }
+    }
+
+    /** Of TOPIC-key, TOPIC-value or TOPIC-RECORD, in any context; otherwise empty. */
+    private static String topicOf(String subject) {
+        return subject.replaceFirst("^:\\.[^:]*:", "").replaceFirst("-?[^-]*$", "");
     }
 
     private static Set<String> referenced(Map<String, List<JsonNode>> subjects) {

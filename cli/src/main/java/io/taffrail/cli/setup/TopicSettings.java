@@ -21,7 +21,11 @@ final class TopicSettings {
 
     /** A queue, a mirror, a restore or a rebalance can have written these. */
     private static final Set<String> SHARED =
-            Set.of(GROUPS, "retention.default.ms", "min.insync.replicas");
+            Set.of(
+                    GROUPS,
+                    "retention.default.ms",
+                    "min.insync.replicas",
+                    "errors.deadletterqueue.group.enable");
 
     private TopicSettings() {}
 

@@ -26,6 +26,8 @@ class PrunedSettingsTest {
                         "1",
                         "leader.replication.throttled.replicas",
                         "*",
+                        "errors.deadletterqueue.group.enable",
+                        "true",
                         "min.insync.replicas",
                         "2",
                         "max.message.bytes",
@@ -61,6 +63,14 @@ class PrunedSettingsTest {
     void anEmptyVariableOrAPatternIsNoPrefix(String text) {
         assertThatThrownBy(() -> new Prefixes(List.of(text)))
                 .hasMessageContaining("is not a prefix");
+    }
+
+    @Test
+    void aWebhooksGroupBelongsOnlyToItsTopicsPrefix() {
+        var acl = new Acl("User:a", "GROUP", "webhook:pay-a:mail", "LITERAL", "ALL", "DENY", "*");
+
+        assertThat(acl.isIn(new Prefixes(List.of("pay-")))).isTrue();
+        assertThat(acl.isIn(new Prefixes(List.of("web")))).isFalse();
     }
 
     @Test
