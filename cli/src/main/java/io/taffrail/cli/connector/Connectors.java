@@ -142,7 +142,19 @@ public final class Connectors {
                 Map.of("name", name, "config", config, "initial_state", state));
     }
 
-    /** The state of each connector, sorted by name. */
+    /**
+     * @throws CommandFailure if the worker belongs to another cluster
+     */
+    public void requireCluster(String id) throws InterruptedException {
+        String theirs = connect.get("/").path("kafka_cluster_id").asString("");
+        if (!theirs.equals(id)) {
+            throw new CommandFailure(
+                    "The worker at %s belongs to cluster %s, but the gateway to cluster %s. Specify a worker of that cluster with --connect or TAFFRAIL_CONNECT."
+                            .formatted(connect.url(), theirs, id));
+        }
+    }
+
+    /** The state of each connector in lower case, sorted by name. */
     public Map<String, String> states() throws InterruptedException {
         var states = new TreeMap<String, String>();
         all().forEach(each -> states.put(each.name(), each.connector().state()));

@@ -8,6 +8,7 @@ import io.taffrail.plan.ConnectorSecrets;
 import io.taffrail.plan.Effect;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -34,6 +35,7 @@ final class ConnectorSetup implements Kind {
         var connectors = new Connectors(planning.connect());
         Set<String> existing;
         try {
+            requireSameCluster(planning.api(), connectors);
             existing = new TreeSet<>(connectors.states().keySet());
         } catch (CommandFailure e) {
             throw new Rejection(String.valueOf(e.getMessage()));
@@ -48,6 +50,12 @@ final class ConnectorSetup implements Kind {
                         () -> connectors.delete(name));
             }
         }
+    }
+
+    /** A variable or the default can name the worker of a cluster other than the gateway's. */
+    private static void requireSameCluster(Api api, Connectors connectors)
+            throws InterruptedException {
+        connectors.requireCluster(api.get("/v3/clusters").at("/data/0/cluster_id").asString(""));
     }
 
     private static void plan(Planning planning, Connectors connectors, Entry entry)
@@ -128,6 +136,7 @@ final class ConnectorSetup implements Kind {
             return List.of();
         }
         var connectors = new Connectors(exporting.connect());
+        requireSameCluster(exporting.api(), connectors);
         List<Map<String, @Nullable Object>> entries = new ArrayList<>();
         for (Map.Entry<String, String> connector : connectors.states().entrySet()) {
             String name = connector.getKey();
@@ -144,8 +153,16 @@ final class ConnectorSetup implements Kind {
                                                 "connector " + name + " " + setting)));
                 config.remove("name");
                 Map<String, @Nullable Object> entry = Output.object("name", name, "config", config);
-                if (Set.of("PAUSED", "STOPPED").contains(connector.getValue())) {
-                    entry.put("initial_state", connector.getValue());
+                String state = connector.getValue().toUpperCase(Locale.ROOT);
+                if (Set.of("PAUSED", "STOPPED").contains(state)) {
+                    entry.put("initial_state", state);
+                } else if (!state.equals("RUNNING")) {
+                    // A worker does not report the state that was requested for such a connector.
+                    exporting
+                            .notes()
+                            .accept(
+                                    "Connector %s is %s. Its copy will run, unless you add initial_state."
+                                            .formatted(name, connector.getValue()));
                 }
                 entries.add(entry);
             }

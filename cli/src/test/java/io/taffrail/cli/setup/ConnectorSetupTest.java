@@ -1,21 +1,32 @@
 package io.taffrail.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.cli.Captured;
+import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.cli.connector.ConnectClient;
 import io.taffrail.cli.connector.RecordedWorker;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
-/** A file with only connectors needs no gateway. */
+/** The mock worker also stands for the gateway, of which connectors need only the cluster id. */
 class ConnectorSetupTest {
 
     private static final String FILE =
@@ -32,8 +43,12 @@ class ConnectorSetupTest {
     @AutoClose
     private final RecordedWorker worker =
             new RecordedWorker()
+                    .knows("GET /", "{\"kafka_cluster_id\":\"ours\"}")
+                    .knows("GET /v3/clusters", "{\"data\":[{\"cluster_id\":\"ours\"}]}")
                     .knows("GET /connectors?expand=status", "{}")
                     .knows("GET /connector-plugins?connectorsOnly=true", "[{\"class\":\"Sink\"}]");
+
+    private final List<String> notes = new ArrayList<>();
 
     @TempDir private Path directory;
 
@@ -43,6 +58,8 @@ class ConnectorSetupTest {
         return Captured.run(
                 "apply",
                 Files.write(directory.resolve("f.yaml"), content).toString(),
+                "--http",
+                worker.url(),
                 "--connect",
                 worker.url());
     }
@@ -84,6 +101,49 @@ class ConnectorSetupTest {
                 .singleElement()
                 .asString()
                 .contains("hunter2", "\"tasks.max\":\"2\"");
+    }
+
+    @Test
+    void theWorkerOfAnotherClusterIsNeitherChangedNorExported() throws IOException {
+        worker.knows("GET /", "{\"kafka_cluster_id\":\"theirs\"}");
+
+        assertThat(apply().output()).contains("belongs to cluster theirs");
+        assertThat(worker.changes()).isEmpty();
+        assertThatThrownBy(this::export).hasMessageContaining("belongs to cluster theirs");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STOPPED,STOPPED,0", "PAUSED,PAUSED,0", "RUNNING,,0", "UNASSIGNED,,1"})
+    void anExportKeepsAConnectorFromRunning(String state, String exported, int noteCount)
+            throws InterruptedException {
+        worker.knows(
+                        "GET /connectors?expand=status",
+                        "{\"archive\":{\"status\":{\"connector\":{\"state\":\"%s\"}}}}"
+                                .formatted(state))
+                .knows("GET /connectors/archive/config", "{\"connector.class\":\"Sink\"}");
+
+        assertThat(export().getFirst().get("initial_state")).isEqualTo(exported);
+        assertThat(notes).hasSize(noteCount);
+    }
+
+    private List<Map<String, @Nullable Object>> export() throws InterruptedException {
+        ConnectClient connect =
+                CommandLine.populateCommand(new ConnectClient(), "--connect", worker.url());
+        // Connectors need no Kafka client, so this one supports no call.
+        var unused =
+                (Admin)
+                        Proxy.newProxyInstance(
+                                Admin.class.getClassLoader(),
+                                new Class<?>[] {Admin.class},
+                                (_, method, _) -> {
+                                    throw new UnsupportedOperationException(method.getName());
+                                });
+        try (var api = new Api(GatewayClient.at(worker.url()))) {
+            return new ConnectorSetup()
+                    .export(
+                            new Exporting(
+                                    api, unused, connect, Prefixes.ALL, Set.of(), notes::add));
+        }
     }
 
     @Test
