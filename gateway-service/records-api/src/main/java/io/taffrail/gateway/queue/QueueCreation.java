@@ -44,6 +44,24 @@ public record QueueCreation(QueueServices services, Caller caller) {
                 .map(isInUse -> isInUse ? List.of() : missing(topic, group, requested));
     }
 
+    /** The check of the group's type that {@link #create} makes, for a dry run. */
+    public CallResult<Done> validateGroup(String group) {
+        return services.cluster()
+                .groupDirectory(Access.unrestricted(caller))
+                .describe(group)
+                .join()
+                .fold(
+                        _ ->
+                                CallResult.failure(
+                                        ErrorCode.GROUP_ID_NOT_FOUND,
+                                        "group %s is a consumer group, not a share group: use another group id"
+                                                .formatted(group)),
+                        why ->
+                                why.reason() == ErrorCode.GROUP_ID_NOT_FOUND
+                                        ? CallResult.of(Done.DONE)
+                                        : CallResult.failure(why));
+    }
+
     /** Replaces each removal with a queue's default, because a group's would discard records. */
     public List<ConfigChange> restoreDefaults(String topic, List<ConfigChange> requested) {
         return replaceRemovals(requested, defaultsOn(topic));

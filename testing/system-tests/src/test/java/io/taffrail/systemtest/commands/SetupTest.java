@@ -18,6 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -202,6 +205,38 @@ class SetupTest {
                 .containsExactly("5", "10", "11", "16", "18", "21", "23", "25");
         assertThat(status("topics/bad-a")).isEqualTo(404);
         assertThat(status("/subjects/bad-a-value/versions")).isEqualTo(404);
+    }
+
+    @Test
+    void aQueueWithAConsumerGroupsNameIsRejectedBeforeAnyChange() throws Exception {
+        apply("topics: [{name: taken-a}]", "");
+        try (Admin admin = Admin.create(node.kafka(ADMIN))) {
+            admin.alterConsumerGroupOffsets(
+                            "taken",
+                            Map.of(new TopicPartition("taken-a", 0), new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
+        }
+        String file = "topics: [{name: taken-b}]\nqueues: [{topic: taken-b, group: taken}]";
+
+        assertThat(run(node, ADMIN, file, "apply -").output())
+                .contains(":2: group taken is a consumer group", "nothing was changed");
+        assertThat(status("topics/taken-b")).isEqualTo(404);
+    }
+
+    @Test
+    void aTopicThatAPruneKeepsAlsoKeepsTheSubjectsOfItsRecords() {
+        apply(
+                """
+                topics: [{name: kept-a}]
+                schemas:
+                  - {subject: kept-a-shop.Added, schema: '"int"'}
+                  - {subject: kept-b-shop.Added, schema: '"int"'}
+                """,
+                "");
+
+        assertThat(apply("topics: []", "--prune kept-"))
+                .contains("deleted schema kept-b-shop.Added", " 1 deleted");
     }
 
     @Test

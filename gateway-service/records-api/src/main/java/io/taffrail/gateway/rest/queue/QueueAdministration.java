@@ -234,6 +234,9 @@ public final class QueueAdministration {
                                             .toList());
                         },
                         () -> {
+                            if (!TopicQueues.has(current, topic, group)) {
+                                orProblem(creation.validateGroup(group));
+                            }
                             if (!changes.isEmpty()) {
                                 orProblem(admin.alterConfigs(resource, changes, true).join());
                             }
