@@ -271,6 +271,12 @@ final class Topics implements Kind {
             }
             entries.add(entry);
         }
+        if (usualReplicas == 0 && !entries.isEmpty()) {
+            exporting
+                    .notes()
+                    .accept(
+                            "Each topic has replicas, because the user may not read the cluster's default. Remove them before you apply the file to a larger cluster.");
+        }
         return entries;
     }
 
