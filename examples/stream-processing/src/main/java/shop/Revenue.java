@@ -1,12 +1,6 @@
 package shop;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -23,8 +17,7 @@ public final class Revenue {
 
     private Revenue() {}
 
-    public static void main(String[] arguments) throws Exception {
-        createTopics();
+    public static void main(String[] arguments) {
         var streams = new KafkaStreams(sums(), settings());
         streams.setStateListener((state, before) -> {
             if (state == KafkaStreams.State.RUNNING) {
@@ -61,20 +54,5 @@ public final class Revenue {
         settings.put("session.timeout.ms", 6000);
         settings.put("producer.transaction.timeout.ms", 6000);
         return settings;
-    }
-
-    /** A compacted topic keeps the latest value of each key, and is a table by that. */
-    private static void createTopics() throws Exception {
-        var sales = new NewTopic("sales", Optional.of(3), Optional.empty());
-        var revenue = new NewTopic("revenue", Optional.of(3), Optional.empty());
-        revenue.configs(Map.of("cleanup.policy", "compact"));
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", SERVERS))) {
-            Set<String> existing = admin.listTopics().names().get();
-            var missing =
-                    List.of(sales, revenue).stream()
-                            .filter(topic -> !existing.contains(topic.name()))
-                            .toList();
-            admin.createTopics(missing).all().get();
-        }
     }
 }

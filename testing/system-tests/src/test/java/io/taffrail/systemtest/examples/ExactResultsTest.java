@@ -63,9 +63,9 @@ class ExactResultsTest {
     @Test
     void sumsOfKafkaStreamsAreExact(LocalCluster cluster) throws Exception {
         String servers = cluster.bootstrapServers();
-        cluster.createTopic("sales", 1);
         try (var example = Example.copy("stream-processing", cluster.httpUrl(1), servers);
                 var producer = producer(servers)) {
+            assertThat(example.run("taffrail apply taffrail.yaml")).contains("2 created");
             Runnable start =
                     () ->
                             example.follow(

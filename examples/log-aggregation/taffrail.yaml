@@ -1,0 +1,5 @@
+topics:
+  - name: logs
+    partitions: 6
+    settings:
+      retention.ms: 7d
