@@ -53,6 +53,7 @@ final class ListOffsetsHandler implements ApiHandler {
     private static final long LATEST_TIERED = -5;
     private static final long EARLIEST_PENDING_UPLOAD = -6;
     private static final long UNKNOWN = -1;
+    private static final int DEBUGGING_REPLICA = -2;
     private static final byte READ_COMMITTED = 1;
     private static final int LEADER_EPOCHS_FROM = 4;
     private static final int NOT_AVAILABLE_FROM = 5;
@@ -194,7 +195,10 @@ final class ListOffsetsHandler implements ApiHandler {
             if (EstimatedLookup.asksForTime(request)) {
                 partitionResponse.setOffset(estimateTimestamp(view, timestamp));
             } else if (timestamp == LATEST) {
-                offset(partitionResponse, log, latest);
+                offset(
+                        partitionResponse,
+                        log,
+                        request.replicaId() == DEBUGGING_REPLICA ? log.endOffset() : latest);
             } else if (timestamp == EARLIEST) {
                 offset(partitionResponse, log, view.startOffset());
             } else if (timestamp == EARLIEST_LOCAL) {

@@ -192,9 +192,13 @@ public final class PartitionCompaction {
 
     /** Records a failed compaction, which will be retried. Thread-safe. */
     public void failed(Throwable cause) {
-        String why = String.valueOf(cause.getMessage());
+        String why =
+                cause.getMessage()
+                        + (cause instanceof DamagedLogException && !isEnabled
+                                ? ". Unless another replica repairs it, purge the partition up to a later offset"
+                                : "");
         if (!why.equals(failure)) {
-            LOG.warn("{} cannot be compacted: {}", id, why);
+            LOG.warn("{} cannot be {}: {}", id, isEnabled ? "compacted" : "rewritten", why);
         }
         failure = why;
         if (cause instanceof DamagedLogException damage) {

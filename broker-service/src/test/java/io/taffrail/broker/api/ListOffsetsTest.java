@@ -76,6 +76,28 @@ class ListOffsetsTest {
         }
     }
 
+    @Test
+    void onlyTheDebuggingReplicaSeesUnreplicatedRecords() throws Exception {
+        var broker = new LoneBroker(root);
+        broker.otherHasAll();
+        broker.append(3);
+        var partition = new ListOffsetsPartition().setTimestamp(LATEST);
+        var topic =
+                new ListOffsetsTopic().setName(LoneBroker.TOPIC).setPartitions(List.of(partition));
+        try (var handler = new OneHandler(new ListOffsetsHandler(broker.partitions()))) {
+            for (int replica : new int[] {-1, -2}) {
+                var request =
+                        new ListOffsetsRequestData()
+                                .setReplicaId(replica)
+                                .setTopics(List.of(topic));
+                var response =
+                        handler.askExactly(request, (short) 5, ListOffsetsResponseData.class);
+                assertThat(response.topics().getFirst().partitions().getFirst().offset())
+                        .isEqualTo(replica == -2 ? 3 : 0);
+            }
+        }
+    }
+
     private static Errors ask(OneHandler handler, short version) throws Exception {
         return ask(handler, LoneBroker.TOPIC, version);
     }

@@ -22,6 +22,11 @@ public sealed interface Cleaning extends AutoCloseable permits KeyCompaction, Re
     /** The search starts with the batch that contains this offset. */
     long fromOffset();
 
+    /** The content of the batches before this offset is not needed, so it may be damaged. */
+    default long purgedEndOffset() {
+        return 0;
+    }
+
     /**
      * @param slot the index of the batch's segment in the plan
      */
@@ -29,6 +34,9 @@ public sealed interface Cleaning extends AutoCloseable permits KeyCompaction, Re
 
     /** Ends the search, and returns the segments to rewrite. */
     List<Group> select(KeptRecords.Target target);
+
+    /** Called before the replacement of a group is written. */
+    default void beginGroup(Group group) throws IOException {}
 
     /** Passes what remains of the batch to the target. */
     void filter(SegmentBatches batch) throws IOException, CorruptBatchException;

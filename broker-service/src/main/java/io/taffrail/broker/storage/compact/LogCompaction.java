@@ -142,10 +142,11 @@ public final class LogCompaction implements AutoCloseable {
             } else if (from == null) {
                 batches =
                         new SegmentBatches(
-                                plan.segments().get(slot),
-                                cleaning.fromOffset(),
-                                readBuffer,
-                                batchBytesMax);
+                                        plan.segments().get(slot),
+                                        cleaning.fromOffset(),
+                                        readBuffer,
+                                        batchBytesMax)
+                                .acceptingDamageBefore(cleaning.purgedEndOffset());
             } else if (from.next()) {
                 bytesRead += from.header().sizeInBytes();
                 switch (cleaning.search(slot, from)) {
@@ -187,6 +188,7 @@ public final class LogCompaction implements AutoCloseable {
         }
         Group group = groups.get(groupIndex);
         if (target == null) {
+            cleaning.beginGroup(group);
             slot = group.from();
             target =
                     new NewSegment(
@@ -205,7 +207,9 @@ public final class LogCompaction implements AutoCloseable {
                     return endGroup(group);
                 }
                 Segment segment = plan.segments().get(slot);
-                from = new SegmentBatches(segment, segment.baseOffset(), readBuffer, batchBytesMax);
+                from =
+                        new SegmentBatches(segment, segment.baseOffset(), readBuffer, batchBytesMax)
+                                .acceptingDamageBefore(cleaning.purgedEndOffset());
                 batches = from;
             }
             if (from.next()) {

@@ -5,6 +5,7 @@ import io.taffrail.broker.storage.segment.AbortedIndex;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.segment.SegmentBatches;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.records.GapBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class RecordErasure implements Cleaning {
     private final LogCompaction.Plan plan;
     private final Task task;
     private final BatchEraser eraser;
+    private final long logStartOffset;
     private final List<Group> groups = new ArrayList<>();
 
     private KeptRecords.@Nullable Target target;
@@ -49,9 +51,15 @@ public final class RecordErasure implements Cleaning {
 
     /**
      * @param stored the content of the log's file
+     * @param logStartOffset as it is stored
      */
     public RecordErasure(
-            LogCompaction.Plan plan, Task task, BatchEraser eraser, ErasureMark stored) {
+            LogCompaction.Plan plan,
+            Task task,
+            BatchEraser eraser,
+            ErasureMark stored,
+            long logStartOffset) {
+        this.logStartOffset = logStartOffset;
         this.plan = plan;
         this.task = task;
         this.eraser = eraser;
@@ -72,10 +80,15 @@ public final class RecordErasure implements Cleaning {
     }
 
     @Override
+    public long purgedEndOffset() {
+        return logStartOffset;
+    }
+
+    @Override
     public Search search(int slot, SegmentBatches batch) throws CorruptBatchException {
         searchedBytes = slot == searchedSlot ? searchedBytes : 0;
         searchedSlot = slot;
-        if (!eraser.changes(batch.buffer(), batch.position())) {
+        if (!batch.isDamaged() && !eraser.changes(batch.buffer(), batch.position())) {
             searchedBytes += batch.header().sizeInBytes();
             doneBytes.addAndGet(batch.header().sizeInBytes());
             return batch.header().nextOffset() < task.toOffset() ? Search.NEXT_BATCH : Search.END;
@@ -96,10 +109,31 @@ public final class RecordErasure implements Cleaning {
         return groups;
     }
 
+    /** Unlike a compaction, it frees almost nothing, so it must not take the producers' space. */
+    @Override
+    public void beginGroup(Group group) throws IOException {
+        ClosedSegment segment = plan.closed().get(group.from());
+        double keptShare =
+                (double) (segment.endOffset() - task.startOffset())
+                        / (segment.endOffset() - segment.baseOffset());
+        long sizeBytes = plan.segments().get(group.from()).sizeBytes();
+        plan.disk()
+                .volume()
+                .space()
+                .requireBesideProducers((long) (sizeBytes * Math.clamp(keptShare, 0, 1)));
+    }
+
     @Override
     public void filter(SegmentBatches batch) throws IOException, CorruptBatchException {
         int sizeBytes = batch.header().sizeInBytes();
-        ByteBuffer left = eraser.erase(batch.buffer(), batch.position());
+        ByteBuffer left =
+                batch.isDamaged()
+                        ? GapBatch.of(
+                                batch.header().baseOffset(),
+                                batch.header().lastOffset(),
+                                batch.header().partitionLeaderEpoch(),
+                                -1)
+                        : eraser.erase(batch.buffer(), batch.position());
         hasGaps |= left != null && batch.header().nextOffset() > task.startOffset();
         Objects.requireNonNull(target)
                 .add(left == null ? batch.buffer().slice(batch.position(), sizeBytes) : left);

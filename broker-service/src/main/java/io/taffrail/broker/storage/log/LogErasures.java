@@ -142,7 +142,11 @@ final class LogErasures {
 
     RecordErasure begin(LogCompaction.Plan plan, Task task) {
         return new RecordErasure(
-                plan, task, new BatchEraser(known, partition, task.startOffset()), stored);
+                plan,
+                task,
+                new BatchEraser(known, partition, task.startOffset()),
+                stored,
+                state.syncedStartOffset());
     }
 
     void end(RecordErasure ended, long nowMs) {

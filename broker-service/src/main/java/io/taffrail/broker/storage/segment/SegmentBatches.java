@@ -20,6 +20,8 @@ public final class SegmentBatches {
     private int position;
     private int nextPosition;
     private long nextOffset;
+    private long purgedEndOffset;
+    private boolean isDamaged;
 
     /**
      * @param fromOffset reading starts with the batch that contains this offset
@@ -47,6 +49,17 @@ public final class SegmentBatches {
         }
     }
 
+    /** From now on, a batch that ends before the offset may be {@link #isDamaged}. */
+    public SegmentBatches acceptingDamageBefore(long offset) {
+        purgedEndOffset = offset;
+        return this;
+    }
+
+    /** Whether only the offsets of the current batch can be used. */
+    public boolean isDamaged() {
+        return isDamaged;
+    }
+
     /** Moves to the next batch; false at the end of the segment. */
     public boolean next() throws IOException {
         long at = bufferPosition + nextPosition;
@@ -71,7 +84,8 @@ public final class SegmentBatches {
         }
         fetch(sizeBytes);
         header.wrap(buffer, position);
-        if (!header.isCrcValid()) {
+        isDamaged = !header.isCrcValid();
+        if (isDamaged && header.nextOffset() > purgedEndOffset) {
             throw damaged(at, "the batch's checksum does not match");
         }
         nextPosition = position + sizeBytes;

@@ -142,6 +142,18 @@ public final class FreeSpace {
         budgetBytes.addAndGet(-bytes);
     }
 
+    /**
+     * @throws DiskFullException if writing that much would stop producers that can still write
+     */
+    public void requireBesideProducers(long bytes) throws IOException {
+        long spareBytes = measure() - freeBytesMin;
+        if (!isLow() && bytes > spareBytes) {
+            throw new DiskFullException(
+                    "the copy of a segment needs %d bytes, but only %d are free above taffrail.broker.disk-free-bytes-min: free some space on %s"
+                            .formatted(bytes, spareBytes, directories()));
+        }
+    }
+
     /** Whether that many bytes can be taken ahead of need, without making space scarce. */
     public boolean canSpare(long bytes) throws IOException {
         return measure() - bytes >= scarceBelowBytes && !isScarce;

@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.TopicErasures;
 import io.taffrail.broker.storage.compact.LogCompaction;
@@ -370,6 +371,27 @@ class RecordErasureTest {
         clean(fixture, NOW_MS);
 
         assertThat(records(fixture.log)).containsExactly("gone=other", "gone=keyless", "gone");
+    }
+
+    @Test
+    void aDamagedBatchBlocksAnErasureOnlyUntilItIsPurged() throws IOException {
+        LogFixture fixture = open("a", LogConfig.DEFAULT);
+        for (String each : List.of("ann=first", "bob=intact", "ann=second", "bob=last")) {
+            put(fixture.log, each);
+        }
+        fixture.sync();
+        Path file = fixture.file("00000000000000000000.log");
+        Files.writeString(
+                file, Files.readString(file, ISO_8859_1).replace("intact", "broken"), ISO_8859_1);
+        request(fixture, "ann");
+        assertThatThrownBy(() -> clean(fixture, NOW_MS)).isInstanceOf(DamagedLogException.class);
+
+        fixture.log.deleteRecordsBefore(2);
+        clean(fixture, NOW_MS);
+
+        assertThat(files(fixture)).doesNotContain("first", "second", "broken");
+        restart(fixture);
+        assertThat(records(fixture.log)).containsExactly("bob=last");
     }
 
     @Test

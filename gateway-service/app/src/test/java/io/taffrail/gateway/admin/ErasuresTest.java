@@ -122,6 +122,46 @@ class ErasuresTest {
         assertThat(values("encoded")).containsExactly("b1");
     }
 
+    @Test
+    void keysThatOnlyADroppedFieldDistinguishesAreNotMerged() throws Exception {
+        gateway.cluster().addTopic("tenants", 1);
+        String schema =
+                "{'type':'record','name':'K','fields':[{'name':'id','type':'int'}%s]}"
+                        .replace('\'', '"');
+        int first =
+                gateway.addSchema(
+                        "tenants-key", schema.formatted(",{\"name\":\"tenant\",\"type\":\"int\"}"));
+        write("tenants", avroKey(first, 2, 14), "seven");
+        write("tenants", avroKey(first, 2, 16), "eight");
+        gateway.addSchema("tenants-key", schema.formatted(""));
+        String request = "{'keys':['{\\'id\\':1%s}'],'topic_names':['tenants']}";
+
+        assertThat(post("", request.formatted("")).body()).contains("key number 1 is ambiguous");
+        erase(request.formatted(",\\'tenant\\':7"));
+
+        assertThat(values("tenants")).containsExactly("eight");
+    }
+
+    @Test
+    void aKeyIsFoundInAnOlderVersionThatLosesNoValue() throws Exception {
+        gateway.cluster().addTopic("widened", 1);
+        int first = gateway.addSchema("widened-key", "\"long\"");
+        gateway.addSchema("widened-key", "\"double\"");
+        write("widened", avroKey(first, 14), "seven");
+        write("widened", avroKey(first, 16), "eight");
+        // 2^60 + 1, which a double rounds.
+        write(
+                "widened",
+                avroKey(first, 0x82, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x20),
+                "large");
+
+        assertThat(post("", "{'keys':['1152921504606846976'],'topic_names':['widened']}").body())
+                .contains("is ambiguous");
+        erase("{'keys':['7.0'],'topic_names':['widened']}");
+
+        assertThat(values("widened")).containsExactly("eight", "large");
+    }
+
     private static String avroKey(int schemaId, int... payload) {
         ByteBuffer key = ByteBuffer.allocate(5 + payload.length).put((byte) 0).putInt(schemaId);
         IntStream.of(payload).forEach(each -> key.put((byte) each));

@@ -23,6 +23,9 @@ public interface PartitionReader {
     /** Kafka's timestamp for requesting the log end from {@link #offset}. */
     long LATEST = -1;
 
+    /** Requests the leader's log end from {@link #offset}, including unreplicated records. */
+    long UNREPLICATED_END = Long.MIN_VALUE;
+
     /** Kafka's timestamp for requesting the first offset on the leader's disk. */
     long EARLIEST_LOCAL = -4;
 

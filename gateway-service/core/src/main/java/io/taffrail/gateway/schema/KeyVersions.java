@@ -68,11 +68,21 @@ public final class KeyVersions {
         if (ids.isEmpty()) {
             return key;
         }
-        return identityWith(
-                record == null
-                        ? null
-                        : SchemaHeader.parse(LastHeader.of(record, SchemaHeader.nameBytes(true))),
-                key);
+        return identityWith(headerOf(record), key);
+    }
+
+    private static @Nullable SchemaHeader headerOf(@Nullable BatchReader record) {
+        return record == null
+                ? null
+                : SchemaHeader.parse(LastHeader.of(record, SchemaHeader.nameBytes(true)));
+    }
+
+    /** Whether the {@link #identity} has every value of the key. Otherwise other keys share it. */
+    public boolean isIdentityComplete(ByteBuffer key, @Nullable BatchReader record) {
+        var decoder = DataDecoder.ofKeys(schemas, topic);
+        return ids.isEmpty()
+                || !decoder.findWith(headerOf(record), key, false)
+                || versions.keepsValues(version(decoder.schema()), decoder.prefixed(key));
     }
 
     /** The identity of a key with a parsed header. Requires at least one version. */

@@ -35,6 +35,9 @@ public record ErasedLogs(ClusterMetadata metadata, PartitionReader reader, Searc
     /** About four seconds in total, which covers a leader election. */
     private static final int ATTEMPTS_MAX = 12;
 
+    /** About 15 seconds, in which a failed follower leaves the in-sync replicas. */
+    private static final int REPLICATION_ATTEMPTS_MAX = 23;
+
     private static final Backoff BACKOFF = new Backoff(5, 1_000);
 
     /** Receives each record, on a thread of the searches. */
@@ -43,13 +46,43 @@ public record ErasedLogs(ClusterMetadata metadata, PartitionReader reader, Searc
         void visit(BatchReader record) throws CorruptBatchException;
     }
 
-    /** The high watermarks. */
+    /**
+     * The high watermarks, once they include what the leaders have now. A producer with acks=1 may
+     * already have its acknowledgement for a record beyond them.
+     */
     List<End> ends(TopicImage topic) {
+        List<End> appended = ends(topic, PartitionReader.UNREPLICATED_END);
+        for (int attempt = 1; ; attempt++) {
+            List<End> ends = ends(topic, PartitionReader.LATEST);
+            if (!epochsOf(ends).equals(epochsOf(appended))) {
+                appended = ends(topic, PartitionReader.UNREPLICATED_END);
+            } else if (hasReached(ends, appended)) {
+                return ends;
+            }
+            if (attempt == REPLICATION_ATTEMPTS_MAX) {
+                throw failure(
+                        ErrorCode.NOT_ENOUGH_REPLICAS,
+                        "topic %s has records that are not replicated yet, so the erasure cannot start: retry when `taffrail cluster health` reports enough in-sync replicas"
+                                .formatted(topic.name()));
+            }
+            pause(attempt);
+        }
+    }
+
+    private static List<Integer> epochsOf(List<End> ends) {
+        return ends.stream().map(End::leaderEpoch).toList();
+    }
+
+    private static boolean hasReached(List<End> ends, List<End> appended) {
+        return IntStream.range(0, ends.size())
+                .allMatch(i -> ends.get(i).offset() >= appended.get(i).offset());
+    }
+
+    private List<End> ends(TopicImage topic, long kind) {
         for (int attempt = 1; ; attempt++) {
             // A leader responds only in the epoch that the request has from the metadata.
             List<Integer> epochs = epochs(topic);
-            List<Long> offsets =
-                    offsets(topic, epochs.size(), PartitionReader.LATEST, Isolation.UNCOMMITTED);
+            List<Long> offsets = offsets(topic, epochs.size(), kind, Isolation.UNCOMMITTED);
             if (epochs.equals(epochs(topic))) {
                 return IntStream.range(0, epochs.size())
                         .mapToObj(i -> new End(offsets.get(i), epochs.get(i)))

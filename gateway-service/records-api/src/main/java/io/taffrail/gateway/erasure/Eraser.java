@@ -219,6 +219,7 @@ public final class Eraser {
                             matches += note(positions) ? 1 : 0;
                         });
             }
+            forms.requireNoConflict();
             ambiguous.or(forms.ambiguous());
             scanned.add(new ErasedTopic(topic.id(), topic.name(), forms.learned(), ends));
             include(topic, KeyDigests.union(List.of(forms.all(), known.keys())), ends);

@@ -8,6 +8,7 @@ import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ErasureRequest;
 import io.taffrail.kernel.metadata.KeyDigests;
 import io.taffrail.protocol.records.BatchReader;
@@ -25,10 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes that the keys of an erasure have in one topic. It recognizes what a read with {@code
- * key=KEY} returns, and learns the encodings that only the log can show.
+ * key=KEY} returns, unless that merges different keys, and learns the encodings that only the log
+ * can show.
  */
 final class KeyForms {
     private final ErasedKeys keys;
+    private final String topic;
     private final DataDecoder decoder;
     private final KeyVersions versions;
 
@@ -38,9 +41,11 @@ final class KeyForms {
     private final Map<ByteBuffer, List<Integer>> identities = new HashMap<>();
     private final Set<ByteBuffer> learned = new HashSet<>();
     private final BitSet ambiguous = new BitSet();
+    private @Nullable String conflict;
 
     KeyForms(ErasedKeys keys, KnownSchemas schemas, String topic) {
         this.keys = keys;
+        this.topic = topic;
         this.decoder = DataDecoder.ofKeys(schemas, topic);
         this.versions =
                 keys.isText() ? orProblem(KeyVersions.of(schemas, topic)) : KeyVersions.NONE;
@@ -51,7 +56,9 @@ final class KeyForms {
             }
             for (byte[] form : versions.forms(text.getBytes(UTF_8))) {
                 add(stored, ByteBuffer.wrap(form), i);
-                add(identities, versions.identity(ByteBuffer.wrap(form), null), i);
+                if (versions.isIdentityComplete(ByteBuffer.wrap(form), null)) {
+                    add(identities, versions.identity(ByteBuffer.wrap(form), null), i);
+                }
             }
             if (keys.format == DataFormat.AUTO) {
                 addNumbers(text, i);
@@ -93,6 +100,15 @@ final class KeyForms {
         }
         if (found == null && !identities.isEmpty()) {
             found = identities.get(versions.identity(key, record));
+            if (found != null && !versions.isIdentityComplete(key, record)) {
+                conflict =
+                        "key number %d is ambiguous: topic %s has a key%s that differs from it only in values that the latest key schema drops or rounds. Name each key with the values that it was written with, or give its bytes with the key format base64"
+                                .formatted(
+                                        found.getFirst() + 1,
+                                        topic,
+                                        record == null ? "" : " at offset " + record.offset());
+                return List.of();
+            }
         }
         if (found == null) {
             return List.of();
@@ -108,6 +124,13 @@ final class KeyForms {
     /** The same for a record of a schedule, by the key that it would be delivered with. */
     List<Integer> matchScheduled(BatchReader record) {
         return match(ScheduledRecord.deliveredKey(record), record);
+    }
+
+    /** Rejects the erasure if {@link #match} has seen a key that may or may not be one of them. */
+    void requireNoConflict() {
+        if (conflict != null) {
+            throw ErasedLogs.failure(ErrorCode.INVALID_REQUEST, conflict);
+        }
     }
 
     /** The positions of the integers that are omitted in a form which is also another key. */

@@ -7,8 +7,12 @@ import io.taffrail.schema.format.RecordCodec.Unions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The versions of a key schema, each of which encodes the same key as different bytes. Immutable.
@@ -54,6 +58,35 @@ public record KeySchemas(List<Version> versions) {
      */
     public byte @Nullable [] toLatest(Version writer, byte[] key) {
         return convert(writer, versions.getLast(), key);
+    }
+
+    /**
+     * Whether {@link #toLatest} keeps every value of the key. If it drops a field or rounds a
+     * number, different keys get the same result.
+     */
+    public boolean keepsValues(Version writer, byte[] key) {
+        Version latest = versions.getLast();
+        byte[] converted = toLatest(writer, key);
+        if (converted == null || Arrays.equals(converted, latest.relabel(key))) {
+            return true;
+        }
+        List<String> kept = values(latest.decode(converted));
+        return values(writer.decode(key)).stream().allMatch(kept::remove);
+    }
+
+    private static List<String> values(byte @Nullable [] json) {
+        List<String> values = new ArrayList<>();
+        try (JsonParser parser =
+                JsonMapper.shared().createParser(Objects.requireNonNullElse(json, new byte[0]))) {
+            while (parser.nextToken() instanceof JsonToken token) {
+                if (token.isNumeric()) {
+                    values.add(parser.getDecimalValue().stripTrailingZeros().toString());
+                } else if (token.isScalarValue() && token != JsonToken.VALUE_NULL) {
+                    values.add(parser.getString());
+                }
+            }
+        }
+        return values;
     }
 
     private static byte @Nullable [] convert(Version writer, Version reader, byte[] key) {

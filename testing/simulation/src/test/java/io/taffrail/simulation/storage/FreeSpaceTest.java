@@ -106,6 +106,15 @@ class FreeSpaceTest {
     }
 
     @Test
+    void anErasureDoesNotTakeTheSpaceOfProducers() throws IOException {
+        var space = directory.volume().space();
+        space.requireBesideProducers(500 << 10);
+
+        assertThatThrownBy(() -> space.requireBesideProducers(950 << 10))
+                .hasMessageContaining("needs 972800 bytes");
+    }
+
+    @Test
     void retentionDoesNotDelayDeletionJustAboveTheLimit() throws IOException {
         fillWithOrders();
         disk.capacityBytes((1 << 20) + (64 << 10));

@@ -34,6 +34,9 @@ final class WireOffsets {
 
     private static final long NONE = -1;
 
+    /** As in Kafka, it is not limited to the high watermark. */
+    private static final int DEBUGGING_REPLICA = -2;
+
     /** How long a failure of the store is retried, and how long an estimate waits. */
     private static final long STALL_NS = 3_000_000_000L;
 
@@ -197,6 +200,7 @@ final class WireOffsets {
 
     private static ListOffsetsRequestData request(
             Map<TopicPartition, Leader> partitions, Lookup lookup) {
+        boolean isUnreplicated = lookup.timestampMs == PartitionReader.UNREPLICATED_END;
         Map<String, ListOffsetsTopic> topics = new TreeMap<>();
         partitions.forEach((partition, leader) ->
                 topics.computeIfAbsent(
@@ -206,11 +210,15 @@ final class WireOffsets {
                                 new ListOffsetsPartition()
                                         .setPartitionIndex(partition.partition())
                                         .setCurrentLeaderEpoch(leader.leaderEpoch())
-                                        .setTimestamp(lookup.timestampMs)));
+                                        .setTimestamp(
+                                                isUnreplicated
+                                                        ? PartitionReader.LATEST
+                                                        : lookup.timestampMs)));
         var request =
                 new ListOffsetsRequestData()
                         .setTimeoutMs(DOWNLOAD_WAIT_MS)
-                        .setReplicaId(WirePartitions.NO_REPLICA)
+                        .setReplicaId(
+                                isUnreplicated ? DEBUGGING_REPLICA : WirePartitions.NO_REPLICA)
                         .setIsolationLevel(lookup.isolation.code())
                         .setTopics(new ArrayList<>(topics.values()));
         switch (lookup.kind) {
