@@ -10,7 +10,7 @@ test("the first records that have not failed are the overdue ones", () => {
     error: null,
   }));
 
-  expect(pendingStates({ pending: 3, overdue: 1, failed: 1, problem: null, records })).toEqual([
+  expect(pendingStates({ pending: 3, overdue: 1, failed: 1, problem: null, next: null, records })).toEqual([
     "failed",
     "overdue",
     "pending",

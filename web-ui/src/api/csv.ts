@@ -52,6 +52,11 @@ export function importCsv(topic: string, file: File, { encoding, ...options }: C
   };
 }
 
+/** The rows as record objects, which can be written in batches. */
+export async function convertCsv({ method, path, body, headers }: Change, signal: AbortSignal): Promise<string> {
+  return sendForText(method, `${path}&dry_run=true`, body, signal, { ...headers, Accept: "application/x-ndjson" });
+}
+
 function parseRecord(source: string): PreviewedRecord {
   return Object.fromEntries(
     membersOf(source).map(([name, text]) => [name, name === "value" ? text : JSON.parse(text)]),

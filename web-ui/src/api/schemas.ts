@@ -1,6 +1,6 @@
 // The schema registry, through the API that serializers use too.
 import type { Change } from "./change";
-import { getJson, send } from "./http";
+import { getJson, problemFrom, send } from "./http";
 
 export const LANGUAGES = ["AVRO", "JSON", "PROTOBUF"] as const;
 export type Language = (typeof LANGUAGES)[number];
@@ -138,6 +138,16 @@ export async function objectionsTo(subject: string, draft: Draft, signal?: Abort
     signal,
   );
   return answer.messages;
+}
+
+/** The version that registering the draft would return instead of adding one; null if there is none. */
+export async function versionOf(subject: string, draft: Draft, signal?: AbortSignal): Promise<number | null> {
+  try {
+    return (await send<SchemaVersion>("POST", pathOf(subject), draft, signal)).version;
+  } catch (failure) {
+    if (problemFrom(failure).status === 404) return null;
+    throw failure;
+  }
 }
 
 export const readSuggestion = (topic: string, signal?: AbortSignal): Promise<Suggestion> =>

@@ -1,8 +1,11 @@
 // The latest records of a compacted topic, by key (docs/guides/tables.md).
 import type { Change } from "./change";
-import { getText } from "./http";
-import { BYTES, parseWithRecords, type RecordPage, type StoredRecord } from "./records";
+import { gatewayAddress } from "./gateway";
+import { getText, problemOf, Refused } from "./http";
+import { BYTES, parseWithRecords, readRecord, type RecordPage, type StoredRecord } from "./records";
 import type { Topic } from "./types";
+
+const NOT_FOUND = 404;
 
 export type TableTopic = Pick<Topic, "name" | "id">;
 
@@ -33,6 +36,22 @@ export interface KeyAddress {
 
 const pathOf = (topic: string, { segment, format }: KeyAddress) =>
   `/topics/${encodeURIComponent(topic)}/table/${encodeURIComponent(segment)}${format === undefined ? "" : `?key_format=${format}`}`;
+
+/** The latest record of a key; null if it has no value. */
+export async function readKey(topic: string, key: KeyAddress, signal: AbortSignal): Promise<StoredRecord | null> {
+  const place = await locate(pathOf(topic, key), signal);
+  return place === null ? null : readRecord(topic, place.partition, place.offset, signal);
+}
+
+/** The ETag of a key names its latest record. */
+async function locate(path: string, signal: AbortSignal): Promise<{ partition: number; offset: number } | null> {
+  const response = await fetch(gatewayAddress() + path, { signal, cache: "no-store" });
+  if (response.status === NOT_FOUND) return null;
+  if (!response.ok) throw new Refused(await problemOf(response));
+  const [, partition, offset] = /(\d+)-(\d+)-/.exec(response.headers.get("ETag") ?? "") ?? [];
+  if (offset === undefined) throw new Error("The response has no ETag. Check whether a proxy removes it.");
+  return { partition: Number(partition), offset: Number(offset) };
+}
 
 /** Makes the write conditional on the record still being the latest, so that a concurrent write is not overwritten. */
 const whileLatest = ({ id }: TableTopic, { partition, offset }: StoredRecord) => ({

@@ -38,6 +38,8 @@ interface ConfirmProps<P extends Planned> {
   mismatch?: (plan: P) => string | Problem | null;
   /** Sends the dry run and the request, if they can take long. The signal fires when the result is no longer wanted. */
   send?: Sender;
+  /** Replaces the message of a request that failed, if the dialog can offer more than the server's text. */
+  explain?: (problem: Problem) => ReactNode;
   /** False until the user has typed a required confirmation. */
   isConfirmed?: boolean;
   /** The equivalent `taffrail` command, if there is one. */
@@ -57,7 +59,7 @@ interface ConfirmProps<P extends Planned> {
 function usePlan<P extends Planned>(change: Change | null, send: Sender | undefined) {
   const [attempt, setAttempt] = useState(0);
   const body = change?.body instanceof File ? [change.body.name, change.body.lastModified] : change?.body;
-  const request = JSON.stringify([change?.method, change?.path, body]);
+  const request = JSON.stringify([change?.method, change?.path, change?.headers, change?.text, body]);
   const isSettled = useSettled(request) === request;
   const query = useQuery({
     queryKey: ["plan", useId(), request, attempt],
@@ -87,6 +89,7 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
     fieldNames = {},
     apply,
     mismatch,
+    explain,
     send,
     isConfirmed = true,
     command,
@@ -156,7 +159,7 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
       notice={
         problem !== null && (
           <>
-            <ProblemNote problem={withFieldNames(problem, fieldNames)} />
+            {explain?.(problem) || <ProblemNote problem={withFieldNames(problem, fieldNames)} />}
             {isOutdated && (
               <Button
                 onClick={() => {

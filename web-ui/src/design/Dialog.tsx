@@ -4,7 +4,12 @@ import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 
 import styles from "./Dialog.module.css";
 import { DISCARD_TEXT, useUnsaved } from "./useUnsaved";
 
-const QUESTIONS = { text: DISCARD_TEXT, secret: "The secret cannot be shown again. Close it?", nothing: null };
+const QUESTIONS = {
+  text: DISCARD_TEXT,
+  secret: "The secret cannot be shown again. Close it?",
+  import: "The import is incomplete, and cannot be continued later. Close it?",
+  nothing: null,
+};
 const TYPED = "textarea, input:not([type=checkbox], [type=radio], [type=file], [type=search])";
 
 /** Enter in a field, or Ctrl+Enter in a text area. A form handles its own. */
@@ -31,7 +36,7 @@ export function Dialog(props: {
   footer?: ReactNode;
   wide?: boolean;
   isRead?: boolean;
-  holds?: keyof typeof QUESTIONS;
+  holds?: keyof typeof QUESTIONS | undefined;
   isBusy?: boolean;
   /** Called for Enter in a field. */
   onSubmit?: () => void;

@@ -1,11 +1,13 @@
 import { DropdownMenu } from "radix-ui";
-import { useRef } from "react";
+import { Fragment, useRef } from "react";
 import { Button } from "./Controls";
 import styles from "./Menu.module.css";
 
 export interface MenuItem {
   name: string;
   hint?: string;
+  /** A heading above consecutive items with the same group. */
+  group?: string;
   isDanger?: boolean;
   onSelect: () => void;
 }
@@ -45,17 +47,21 @@ export function Menu({
         collisionPadding={8}
         onCloseAutoFocus={runChosen}
       >
-        {offered.map((item) => (
-          <DropdownMenu.Item
-            key={item.name}
-            title={item.hint}
-            data-danger={item.isDanger}
-            onSelect={() => {
-              chosen.current = item;
-            }}
-          >
-            {item.name}
-          </DropdownMenu.Item>
+        {offered.map((item, index) => (
+          <Fragment key={item.name}>
+            {item.group !== offered[index - 1]?.group && (
+              <DropdownMenu.Label data-heading>{item.group}</DropdownMenu.Label>
+            )}
+            <DropdownMenu.Item
+              title={item.hint}
+              data-danger={item.isDanger}
+              onSelect={() => {
+                chosen.current = item;
+              }}
+            >
+              {item.name}
+            </DropdownMenu.Item>
+          </Fragment>
         ))}
       </DropdownMenu.Content>
     </DropdownMenu.Root>

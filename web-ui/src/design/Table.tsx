@@ -52,6 +52,8 @@ interface TableProps<Row> {
   onRange?: (first: number, last: number) => void;
   onRow?: (row: Row) => void;
   isMarked?: (row: Row) => boolean;
+  /** The index of a row to scroll into view, if it was selected elsewhere. */
+  revealed?: number;
   empty?: ReactNode;
 }
 
@@ -95,6 +97,7 @@ export function Table<Row>(props: TableProps<Row>) {
     onRange,
     onRow,
     isMarked,
+    revealed = -1,
     empty,
   } = props;
   const isNarrow = useNarrow();
@@ -114,6 +117,13 @@ export function Table<Row>(props: TableProps<Row>) {
       if (first !== undefined && last !== undefined) onRange?.(first.index, last.index);
     },
   });
+  useEffect(() => {
+    if (revealed < 0) return;
+    if (isVirtual) virtual.scrollToIndex(revealed);
+    (isVirtual ? body.current : body.current?.querySelector(`[aria-rowindex="${revealed + 2}"]`))?.scrollIntoView({
+      block: "nearest",
+    });
+  }, [revealed, isVirtual, virtual]);
   const pressed = useRef(onRow);
   useEffect(() => {
     pressed.current = onRow;

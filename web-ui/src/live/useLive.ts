@@ -10,7 +10,7 @@ const POLL_MS = 2_000;
 
 export const FeedsContext = createContext<Feeds | null>(null);
 
-function useFeeds(): Feeds {
+export function useFeeds(): Feeds {
   const feeds = useContext(FeedsContext);
   if (feeds === null) throw new Error("there are no feeds around this part: put it below FeedsContext");
   return feeds;

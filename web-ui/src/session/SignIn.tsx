@@ -1,6 +1,8 @@
+import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { Refused } from "../api/http";
 import { Button, Field } from "../design/Controls";
+import { useFeeds } from "../live/useLive";
 import { linkedAddress, rememberAddress, openIdAddress, type Session, signIn, signInWord } from "./session";
 import styles from "./SignIn.module.css";
 
@@ -11,8 +13,13 @@ function reason(failure: unknown): string {
   return failure.problem.status === UNAUTHORIZED ? "Incorrect user name or password." : failure.problem.detail;
 }
 
-/** Replaces the dashboard until a user has signed in. */
-export function SignIn({ session }: { session: Session }) {
+/**
+ * Replaces the dashboard until a user has signed in.
+ * @param lastUser the user whose session has expired in this tab, if any
+ */
+export function SignIn({ session, lastUser }: { session: Session; lastUser: string | null }) {
+  const cache = useQueryClient();
+  const { connection } = useFeeds();
   const [problem, setProblem] = useState<string | null>(
     signInWord === "refused"
       ? "The identity provider denied the sign-in. Try again, or contact your administrator."
@@ -25,8 +32,11 @@ export function SignIn({ session }: { session: Session }) {
     setSending(true);
     try {
       await signIn(String(form.get("username")), String(form.get("password")));
-      // Reload, because all cached data predates the sign-in.
-      location.replace(linkedAddress());
+      // Another user gets a new page, because the cached data and the drafts are not theirs.
+      if (form.get("username") !== lastUser) return location.replace(linkedAddress());
+      connection.retryNow();
+      await cache.invalidateQueries();
+      setSending(false);
     } catch (failure) {
       setProblem(reason(failure));
       setSending(false);
@@ -36,13 +46,14 @@ export function SignIn({ session }: { session: Session }) {
     <main className={styles.page}>
       <form className={styles.form} onSubmit={(event) => void submit(event)}>
         <h1>Sign in to Taffrail</h1>
+        {lastUser !== null && <p>Your session has ended. Sign in again to continue where you were.</p>}
         {problem !== null && (
           <p role="alert" className={styles.problem}>
             {problem}
           </p>
         )}
         <Field label="User">
-          <input name="username" autoComplete="username" required spellCheck={false} />
+          <input name="username" defaultValue={lastUser ?? ""} autoComplete="username" required spellCheck={false} />
         </Field>
         <Field label="Password">
           <input name="password" type="password" autoComplete="current-password" required />

@@ -2,8 +2,8 @@ import type { CsvOptions } from "../../api/csv";
 import { Field, Select } from "../../design/Controls";
 import { ZONE } from "../../format/times";
 import styles from "./Csv.module.css";
+import { CHOICES, LABELS } from "./optionNames";
 
-/** Each hint is the option's name in the gateway's messages. */
 export function CsvOptionFields({
   options,
   onChange,
@@ -11,18 +11,18 @@ export function CsvOptionFields({
   options: CsvOptions;
   onChange: (change: Partial<CsvOptions>) => void;
 }) {
-  const choice = (option: keyof CsvOptions, label: string, names: Record<string, string>) => (
-    <Field label={label} hint={option}>
+  const choice = (option: keyof typeof CHOICES) => (
+    <Field label={LABELS[option]}>
       <Select
-        label={label}
+        label={LABELS[option]}
         value={options[option]}
-        options={Object.entries(names).map(([value, name]) => ({ value, name }))}
+        options={Object.entries(CHOICES[option]).map(([value, name]) => ({ value, name }))}
         onChange={(value) => onChange({ [option]: value })}
       />
     </Field>
   );
-  const text = (option: keyof CsvOptions, label: string, placeholder: string, hint: string = option) => (
-    <Field label={label} hint={hint}>
+  const text = (option: keyof typeof LABELS, placeholder: string, hint?: string) => (
+    <Field label={LABELS[option]} hint={hint}>
       <input
         value={options[option]}
         placeholder={placeholder}
@@ -34,23 +34,13 @@ export function CsvOptionFields({
   );
   return (
     <div className={styles.fields}>
-      {choice("separator", "Separator", {
-        "": "Detect",
-        comma: "Comma",
-        semicolon: "Semicolon",
-        tab: "Tab",
-        pipe: "Pipe",
-      })}
-      {text("header_line", "Header line", "detect")}
-      {choice("decimal", "Decimal mark", { "": "Detect", point: "Point: 1,234.5", comma: "Comma: 1.234,5" })}
-      {choice("date_order", "Date order", {
-        "": "Not set",
-        dmy: "Day first: 31/01/2026",
-        mdy: "Month first: 01/31/2026",
-      })}
-      {text("time_zone", "Time zone", "not set", `time_zone, such as ${ZONE}`)}
-      {choice("totals", "Rows of totals", { "": "Reject", skip: "Skip", keep: "Import as records" })}
-      {choice("pad_rows", "Rows with missing cells", { "": "Reject", true: "Treat the cells as empty" })}
+      {choice("separator")}
+      {text("header_line", "detect")}
+      {choice("decimal")}
+      {choice("date_order")}
+      {text("time_zone", "not set", `Such as ${ZONE}`)}
+      {choice("totals")}
+      {choice("pad_rows")}
     </div>
   );
 }

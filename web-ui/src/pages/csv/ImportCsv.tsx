@@ -1,18 +1,20 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { useNavigate } from "@tanstack/react-router";
+import { useQuery } from "@tanstack/react-query";
 import { useId, useState } from "react";
-import { type CsvOptions, importCsv, previewCsv } from "../../api/csv";
+import type { Change } from "../../api/change";
+import { convertCsv, type CsvOptions, importCsv, previewCsv } from "../../api/csv";
+import { batchesOf, checkBatches, linesOf } from "../../api/recordImport";
 import type { Topic } from "../../api/types";
 import { useSettled } from "../../app/useSettled";
-import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
 import { FileField } from "../../design/FileField";
 import { Notice } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
-import { plural } from "../../format/numbers";
+import { CSV_COLUMNS } from "../topic/recordExport";
 import styles from "./Csv.module.css";
 import { CsvOptionFields } from "./CsvOptionFields";
 import { EncodingField, namingTheField } from "./EncodingField";
+import { ImportDialog } from "./ImportDialog";
+import { namingOptions } from "./optionNames";
 import { Preview } from "./Preview";
 import { retentionWarnings } from "./retentionWarnings";
 
@@ -31,8 +33,6 @@ const DEFAULTS: CsvOptions = {
 
 /** Imports a CSV file, after a dry run of the same request has validated all rows. */
 export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => void }) {
-  const cache = useQueryClient();
-  const navigate = useNavigate();
   const names = useId();
   const [file, setFile] = useState<File | null>(null);
   // Counts the changes that the options do not show: another file, or a new schema.
@@ -51,22 +51,30 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
   });
   const preview = previewed.data;
   const failure = failureOf(previewed);
+  const prepare = async (checked: Change, signal: AbortSignal) => {
+    const batches = batchesOf(linesOf(await convertCsv(checked, signal)));
+    // The preview does not check the sizes of the records.
+    await checkBatches(topic.name, batches, signal);
+    return batches;
+  };
+  const isExport = preview?.columns.map(({ name }) => name).join() === CSV_COLUMNS.join();
   const set = (changed: Partial<CsvOptions>) => setOptions({ ...options, ...changed });
   return (
-    <Confirm
+    <ImportDialog
       title={`Import CSV into ${topic.name}`}
+      topic={topic.name}
       onClose={onClose}
-      wide
-      action={preview === undefined ? "Import" : `Import ${plural(preview.rows, "record")}`}
-      change={
-        preview === undefined || preview.rows === 0 || change === null
-          ? "Select a file with rows that pass the check."
-          : change
+      checked={
+        change === null
+          ? "Select a file."
+          : failure !== null
+            ? "Correct the file or its options."
+            : preview === undefined
+              ? "Checking …"
+              : preview.rows === 0
+                ? "The file has no rows."
+                : { records: preview.rows, prepare: (signal) => prepare(change, signal) }
       }
-      onDone={() => {
-        for (const key of ["records", "volume"]) void cache.invalidateQueries({ queryKey: [key] });
-        void navigate({ to: "/topics/$topic/records", params: { topic: topic.name } });
-      }}
     >
       <FileField
         hint="Each row becomes one record. The separator and the header are detected."
@@ -111,12 +119,18 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
         <CsvOptionFields options={options} onChange={set} />
       </details>
       <div className={styles.notices}>
+        {isExport && (
+          <Notice>
+            This file is a CSV export, so each record would contain the partition, offset and other columns as fields.
+            To restore records, use Save JSON and Import JSON.
+          </Notice>
+        )}
         {retentionWarnings(topic).map((warning) => (
           <Notice key={warning}>{warning}</Notice>
         ))}
       </div>
       {file !== null && preview === undefined && (
-        <Pending of={{ problem: failure && namingTheField(failure) }} rows={4} />
+        <Pending of={{ problem: failure && namingOptions(namingTheField(failure)) }} rows={4} />
       )}
       {preview !== undefined && (
         <Preview
@@ -126,6 +140,6 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
           onRegistered={() => setRevision(revision + 1)}
         />
       )}
-    </Confirm>
+    </ImportDialog>
   );
 }

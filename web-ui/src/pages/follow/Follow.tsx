@@ -6,6 +6,7 @@ import type { Paged, Topic, TopicDetail } from "../../api/types";
 import { Button, Code, Field } from "../../design/Controls";
 import { Empty, Fact, Facts, PageHead, Panel, ProblemNote } from "../../design/Panel";
 import { Shape, Status } from "../../design/Status";
+import { DISCARD_TEXT, useUnsaved } from "../../design/useUnsaved";
 import { grouped, plural } from "../../format/numbers";
 import { clockMs } from "../../format/times";
 import { useLive } from "../../live/useLive";
@@ -30,6 +31,8 @@ export function Follow() {
   const about = useLive<TopicDetail>("topic", { name: topic });
   const topics = useLive<Paged<Topic>>("topics", { q: "", limit: SUGGESTED_MAX, offset: 0 });
   const run = useJourney();
+  const [sentValue, setSentValue] = useState(SAMPLE);
+  useUnsaved(value === sentValue ? null : DISCARD_TEXT, (isSamePath) => isSamePath);
   const origin = gatewayAddress();
 
   return (
@@ -42,6 +45,7 @@ export function Follow() {
               className={styles.form}
               onSubmit={(event) => {
                 event.preventDefault();
+                setSentValue(value);
                 run.send({ topic, key, value, isThere: about.data !== undefined });
               }}
             >

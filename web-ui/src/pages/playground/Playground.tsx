@@ -6,6 +6,7 @@ import type { StoredRecord } from "../../api/records";
 import { Code, Field, Segmented } from "../../design/Controls";
 import { PageHead, Panel } from "../../design/Panel";
 import { Shape } from "../../design/Status";
+import { DISCARD_TEXT, useUnsaved } from "../../design/useUnsaved";
 import { taffrail } from "../../format/shell";
 import { Arrivals } from "./Arrivals";
 import { type Draft, NO_RECORD, text } from "./draft";
@@ -27,14 +28,24 @@ export function Playground() {
   const navigate = route.useNavigate();
   const [draft, setDraft] = useState<Draft>(() => ({ ...NO_RECORD, value: text(sample(1)) }));
   const [language, setLanguage] = useState<Language>("curl");
-  const [sent, setSent] = useState<Produced | null>(null);
+  const [last, setLast] = useState<{ topic: string; produced: Produced } | null>(null);
+  // The steps start again for another topic.
+  const sent = last?.topic === topic ? last.produced : null;
   const [sentCount, setSentCount] = useState(0);
   const [arrived, setArrived] = useState<StoredRecord | null>(null);
   // The record may arrive before the response to its request.
-  const isSeen = sent !== null && arrived?.partition === sent.partition && arrived.offset >= sent.offset;
+  const isSeen =
+    sent !== null && arrived?.topic === topic && arrived.partition === sent.partition && arrived.offset >= sent.offset;
 
+  const [isUnsent, setUnsent] = useState(false);
+  useUnsaved(isUnsent ? DISCARD_TEXT : null, (isSamePath) => isSamePath);
+  const onDraft = (edited: Draft) => {
+    setDraft(edited);
+    setUnsent(true);
+  };
   const onSent = (answer: Produced) => {
-    setSent(answer);
+    setUnsent(false);
+    setLast({ topic, produced: answer });
     setSentCount(sentCount + 1);
     setDraft((held) =>
       held.value?.text === sample(sentCount + 1) ? { ...held, value: text(sample(sentCount + 2)) } : held,
@@ -71,7 +82,7 @@ export function Playground() {
       </ol>
       <div className={styles.columns}>
         <Panel title="Produce">
-          <ProduceForm topic={topic} draft={draft} onDraft={setDraft} onSent={onSent} language={language}>
+          <ProduceForm topic={topic} draft={draft} onDraft={onDraft} onSent={onSent} language={language}>
             <Field label="Topic">
               <input
                 key={topic}
@@ -87,7 +98,7 @@ export function Playground() {
           </ProduceForm>
         </Panel>
         <Panel title="Consume" note={`new records of ${topic}`}>
-          <Arrivals key={topic} topic={topic} isMade={sentCount > 0} onSeen={setArrived} />
+          <Arrivals key={topic} topic={topic} isMade={sent !== null} onSeen={setArrived} />
           <Code
             text={consumeSnippet(language, gatewayAddress(), topic)}
             label={`consume with ${LANGUAGE_NAMES[language]}`}

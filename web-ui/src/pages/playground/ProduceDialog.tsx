@@ -37,6 +37,7 @@ export function ProduceDialog({
       subjects.data?.some(({ subject }) => subject === `${topic}-${part}`),
   );
   const [draft, setDraft] = useState(() => (again === undefined ? NO_RECORD : draftOf(again)));
+  const [isSending, setSending] = useState(false);
   const [saved, setSaved] = useState(draft);
   // A different key belongs in its own partition, not in that of the original record.
   const change = (next: Draft) =>
@@ -52,7 +53,12 @@ export function ProduceDialog({
       onClose={onClose}
       wide
       holds={draft === saved ? "nothing" : "text"}
-      footer={<Button onClick={onClose}>Close</Button>}
+      isBusy={isSending}
+      footer={
+        <Button disabledBecause={isSending && "The request cannot be cancelled."} onClick={onClose}>
+          Close
+        </Button>
+      }
     >
       <div>
         {unencoded.length > 0 && (
@@ -81,6 +87,7 @@ export function ProduceDialog({
           draft={draft}
           onDraft={change}
           onSent={() => setSaved(draft)}
+          onSending={setSending}
           language="curl"
           isOpen
           after={({ partition, offset }) => (

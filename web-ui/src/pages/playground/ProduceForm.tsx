@@ -1,4 +1,5 @@
-import { type ReactNode, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { withFieldNames } from "../../api/fieldNames";
 import { gatewayAddress } from "../../api/gateway";
 import { produce, type Produced, type ProduceRequest } from "../../api/produce";
 import { useKeyedSend } from "../../api/idempotency";
@@ -22,11 +23,20 @@ const KIND_NAMES: Record<Kind, string> = {
 const EDITED_CHARS_MAX = 100_000;
 const SHOWN_CHARS_MAX = 4_000;
 
+const FIELD_NAMES = { deliver_after: "Deliver", deliver_at: "Deliver", deliver_id: "Id" };
+
+const withQuery = (request: ProduceRequest, query: string): ProduceRequest =>
+  query === "" ? request : { ...request, path: `${request.path}${request.path.includes("?") ? "&" : "?"}${query}` };
+
 interface ProduceFormProps {
   topic: string;
   draft: Draft;
   onDraft: (draft: Draft) => void;
   onSent: (answer: Produced) => void;
+  /** Reports whether a request is running, so that a dialog can stay open for it. */
+  onSending?: (isSending: boolean) => void;
+  /** The `deliver_*` parameters of a scheduled record, or what the user must enter for them. */
+  schedule?: Record<string, string> | string;
   language: Language;
   /** Rendered before the key. */
   children?: ReactNode;
@@ -41,6 +51,8 @@ export function ProduceForm({
   draft,
   onDraft,
   onSent,
+  onSending,
+  schedule,
   language,
   children,
   after,
@@ -51,11 +63,18 @@ export function ProduceForm({
     ...(draft.value === null ? [] : [draft.value]),
     ...draft.headers.flatMap(({ value }) => (value === null ? [] : [value])),
   ];
-  const obstacle = draft.headers.some(({ name, isStored }) => name === "" && isStored !== true)
-    ? "Enter a name for each header, or remove it."
-    : parts.some((part) => faultOf(part) !== null) && "Correct the marked field.";
+  const delay = typeof schedule === "object" ? String(new URLSearchParams(schedule)) : "";
+  const obstacle =
+    typeof schedule === "string"
+      ? schedule
+      : draft.headers.some(({ name, isStored }) => name === "" && isStored !== true)
+        ? "Enter a name for each header, or remove it."
+        : parts.some((part) => faultOf(part) !== null) && "Correct the marked field.";
   const isReady = obstacle === false;
-  const request = useMemo(() => (isReady ? requestOf(topic, draft) : null), [isReady, topic, draft]);
+  const request = useMemo(
+    () => (isReady ? withQuery(requestOf(topic, draft), delay) : null),
+    [isReady, topic, draft, delay],
+  );
   const snippet = useMemo(
     () => (request === null ? "" : requestSnippet(language, gatewayAddress(), request)),
     [language, request],
@@ -67,9 +86,10 @@ export function ProduceForm({
     const beganMs = performance.now();
     const response = await keyed(ready, (key) => produce({ ...ready, headers: { ...ready.headers, ...key } }));
     onSent(response);
-    return { ...response, tookMs: performance.now() - beganMs };
+    return { ...response, topic, tookMs: performance.now() - beganMs };
   });
   const { result: sent, problem, isRunning: isSending } = sending;
+  useEffect(() => onSending?.(isSending), [onSending, isSending]);
 
   return (
     <>
@@ -118,16 +138,16 @@ export function ProduceForm({
         </details>
         <div className={styles.send}>
           <Button look="primary" type="submit" disabledBecause={obstacle} isBusy={isSending}>
-            {isSending ? "Sending …" : "Send"}
+            {isSending ? "Sending …" : schedule === undefined ? "Send" : "Schedule"}
           </Button>
-          {sent !== undefined && (
+          {sent?.topic === topic && schedule === undefined && (
             <span role="status">
               <Shape signal="ok" size={9} /> partition {sent.partition}, offset {sent.offset}: committed after{" "}
               {sent.tookMs.toFixed(0)} ms {after?.(sent)}
             </span>
           )}
         </div>
-        {problem !== null && <ProblemNote problem={problem} />}
+        {problem !== null && <ProblemNote problem={withFieldNames(problem, FIELD_NAMES)} />}
       </form>
       {request !== null && (
         <Code

@@ -1,6 +1,5 @@
-import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { changeCompatibility, type Level, LEVELS, SCHEMAS_KEY, type Subject } from "../../api/schemas";
+import { changeCompatibility, type Level, LEVELS, type Subject } from "../../api/schemas";
 import { Confirm, UNCHANGED } from "../../design/Confirm";
 import { Field, Select } from "../../design/Controls";
 import { taffrail } from "../../format/shell";
@@ -10,7 +9,6 @@ type Choice = Level | "default";
 
 /** Changes the compatibility level of a subject. */
 export function ChangeCompatibility({ subject, onClose }: { subject: Subject; onClose: () => void }) {
-  const cache = useQueryClient();
   const [choice, setChoice] = useState<Choice>(subject.compatibility);
   const options: { value: Choice; name: string }[] = LEVELS.map((level) => ({ value: level, name: level }));
   if (subject.hasOwnCompatibility) options.push({ value: "default", name: "registry default" });
@@ -22,7 +20,6 @@ export function ChangeCompatibility({ subject, onClose }: { subject: Subject; on
       action="Change"
       change={isChange ? changeCompatibility(subject.name, choice === "default" ? null : choice) : UNCHANGED}
       command={taffrail("schema config", [subject.name, choice])}
-      onDone={() => void cache.invalidateQueries({ queryKey: SCHEMAS_KEY })}
     >
       <Field
         label="Compatibility"

@@ -1,7 +1,6 @@
-import { useQueryClient } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
-import { deleteSchemas, SCHEMAS_KEY, type SchemaVersion } from "../../api/schemas";
+import { deleteSchemas, type SchemaVersion } from "../../api/schemas";
 import { Confirm } from "../../design/Confirm";
 import { Field, Select } from "../../design/Controls";
 import { taffrail } from "../../format/shell";
@@ -16,7 +15,6 @@ export function DeleteSchemas({
   versions: SchemaVersion[];
   onClose: () => void;
 }) {
-  const cache = useQueryClient();
   const navigate = useNavigate();
   const present = versions.filter((version) => version.deleted !== true);
   const isPermanent = present.length === 0;
@@ -44,12 +42,7 @@ export function DeleteSchemas({
           : `The versions of ${name} have changed. Reload the page to see them.`
       }
       command={taffrail("schema delete", [name], { "--version": version, "--permanent": isPermanent })}
-      onDone={() => {
-        const refresh = () => cache.invalidateQueries({ queryKey: SCHEMAS_KEY });
-        // Otherwise this page would request the deleted subject.
-        if (isAll) void navigate({ to: "/schemas" }).then(refresh);
-        else void refresh();
-      }}
+      onDone={() => isAll && navigate({ to: "/schemas", ignoreBlocker: true })}
     >
       {offered.length > 1 && (
         <Field label="Delete">

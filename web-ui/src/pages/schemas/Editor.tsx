@@ -1,18 +1,19 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import {
   type Draft,
   type Language,
   LANGUAGE_NAMES,
-  LANGUAGES,
   languageOf,
+  LANGUAGES,
   objectionsTo,
   readSuggestion,
   register,
   SCHEMAS_KEY,
   type SchemaVersion,
   type Subject,
+  versionOf,
 } from "../../api/schemas";
 import { useSettled } from "../../app/useSettled";
 import { textOf } from "../../decode/bytes";
@@ -20,6 +21,7 @@ import { Confirm } from "../../design/Confirm";
 import { Button, Field, Select } from "../../design/Controls";
 import { Notice, Panel } from "../../design/Panel";
 import { Failure } from "../../design/Pending";
+import { DISCARD_TEXT, useUnsaved } from "../../design/useUnsaved";
 import { plural } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
 import { readable } from "../../schema/differences";
@@ -43,7 +45,6 @@ interface EditorProps {
 
 /** Edits a new version. Each change is validated immediately, and the version is registered on request. */
 export function Editor({ subject, latest, topic, infers, mayRegister }: EditorProps) {
-  const cache = useQueryClient();
   const navigate = useNavigate();
   const [language, setLanguage] = useState<Language>(latest === undefined ? "AVRO" : languageOf(latest));
   const [text, setText] = useState(() => (latest === undefined ? "" : readable(languageOf(latest), latest.schema)));
@@ -55,6 +56,8 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
     queryKey: ["suggestion", topic],
     queryFn: ({ signal }) => readSuggestion(topic!, signal),
     enabled: isInferring && topic !== null,
+    // A new suggestion would replace the edited text.
+    staleTime: "static",
     retry: false,
     gcTime: 0,
   });
@@ -70,7 +73,11 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
   const isSettled = settled === JSON.stringify(draft);
   const check = useQuery({
     queryKey: [...SCHEMAS_KEY, "check", subject.name, settled],
-    queryFn: ({ signal }) => objectionsTo(subject.name, JSON.parse(settled) as Draft, signal),
+    queryFn: async ({ signal }) => {
+      const checked = JSON.parse(settled) as Draft;
+      const objections = await objectionsTo(subject.name, checked, signal);
+      return { objections, existing: latest === undefined ? null : await versionOf(subject.name, checked, signal) };
+    },
     enabled: references !== null && (JSON.parse(settled) as Draft).schema.trim() !== "",
     retry: false,
     gcTime: 0,
@@ -80,13 +87,16 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
     language === languageOf(latest) &&
     lines.trim() === writeReferences(latest.references ?? []) &&
     text.trim() === readable(language, latest.schema).trim();
+  const known = isKnown ? latest.version : isSettled ? (check.data?.existing ?? null) : null;
   const isAccepted =
     subject.mode === WRITABLE &&
-    !isKnown &&
+    known === null &&
     isSettled &&
     references !== null &&
     text.trim() !== "" &&
-    check.data?.length === 0;
+    check.data?.objections.length === 0;
+
+  useUnsaved(known === null && text.trim() !== "" ? DISCARD_TEXT : null);
 
   const [rejectedFile, setRejectedFile] = useState<string | null>(null);
   const open = async (file: File | undefined) => {
@@ -189,7 +199,9 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
               disabledBecause={
                 !mayRegister
                   ? "You lack the permission to register schemas here."
-                  : !isAccepted && "The schema must pass the check."
+                  : known !== null
+                    ? `It exists as version ${known}.`
+                    : !isAccepted && "The schema must pass the check."
               }
               onClick={() => setConfirming(true)}
             >
@@ -199,11 +211,11 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
         >
           <Verdict
             subject={subject}
-            known={isKnown ? latest.version : null}
+            known={known}
             isEmpty={text.trim() === ""}
             isPending={!isSettled || check.isFetching}
             error={check.error}
-            objections={check.data}
+            objections={check.data?.objections}
           />
         </Panel>
         {latest !== undefined && text.trim() !== "" && (
@@ -219,10 +231,7 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
           action="Register"
           change={isAccepted ? register(subject.name, draft) : "The schema must pass the check."}
           command={taffrail("schema register", [subject.name, "FILE"])}
-          onDone={() => {
-            void cache.invalidateQueries({ queryKey: SCHEMAS_KEY });
-            void navigate({ to: "/schemas/$subject", params: { subject: subject.name } });
-          }}
+          onDone={() => navigate({ to: "/schemas/$subject", params: { subject: subject.name }, ignoreBlocker: true })}
         >
           <p>
             {latest === undefined

@@ -1,4 +1,4 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
 import { brokerSettings, changeBrokerSetting } from "../../api/brokerSettings";
@@ -12,7 +12,8 @@ import { Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
 import { useLive } from "../../live/useLive";
-import { inWords } from "../topic/settingWords";
+import { mayOnCluster, useSession } from "../../session/session";
+import { inWords, withUnit } from "../topic/settingWords";
 import { EditSetting } from "./EditSetting";
 import styles from "./Settings.module.css";
 import {
@@ -36,7 +37,7 @@ export function BrokerSettings() {
   const { broker, q = "", show = "used" } = route.useSearch();
   const navigate = route.useNavigate();
   const clusterId = useClusterId();
-  const cache = useQueryClient();
+  const mayAlter = mayOnCluster(useSession(), "ALTER_CONFIGS");
   const nodes = useLive<Nodes>("nodes");
   const settings = useQuery({
     queryKey: ["broker-settings", clusterId, broker],
@@ -91,7 +92,7 @@ export function BrokerSettings() {
         <Panel flush>
           <Table
             label="Broker settings"
-            columns={columns(setEdited)}
+            columns={columns(mayAlter ? setEdited : null)}
             count={rows.length}
             rowAt={(index) => rows[index]}
             keyAt={(index) => rows[index]?.name ?? index}
@@ -101,15 +102,11 @@ export function BrokerSettings() {
           />
         </Panel>
       )}
-      {edited?.about.is_read_only === true && <AboutSetting row={edited} onClose={() => setEdited(null)} />}
-      {edited?.about.is_read_only === false && (
-        <EditBrokerSetting
-          row={edited}
-          broker={broker}
-          clusterId={clusterId}
-          onClose={() => setEdited(null)}
-          onDone={() => void cache.invalidateQueries({ queryKey: ["broker-settings"] })}
-        />
+      {edited !== null && (edited.about.is_read_only || !mayAlter) && (
+        <AboutSetting row={edited} onClose={() => setEdited(null)} />
+      )}
+      {edited?.about.is_read_only === false && mayAlter && (
+        <EditBrokerSetting row={edited} broker={broker} clusterId={clusterId} onClose={() => setEdited(null)} />
       )}
     </>
   );
@@ -118,7 +115,8 @@ export function BrokerSettings() {
 /** A name's suffix is treated as a unit only if the setting is known. */
 const wordsOf = (row: SettingRow) => (value: string) => (row.about.type === null ? "" : inWords(row.name, value));
 
-function columns(onEdit: (row: SettingRow) => void): Column<SettingRow>[] {
+/** @param onEdit null if the user cannot change settings */
+function columns(onEdit: ((row: SettingRow) => void) | null): Column<SettingRow>[] {
   return [
     {
       key: "name",
@@ -135,11 +133,14 @@ function columns(onEdit: (row: SettingRow) => void): Column<SettingRow>[] {
       key: "default",
       title: "Default",
       width: "minmax(120px, 1fr)",
-      cell: (row) => (
-        <span className="soft" title={defaultOf(row.about) ?? undefined}>
-          {defaultOf(row.about) || "–"}
-        </span>
-      ),
+      cell: (row) => {
+        const { name = row.name, value = null } = defaultOf(row.about) ?? {};
+        return (
+          <span className="soft" title={value === null ? undefined : `${name}=${value}`}>
+            {withUnit(name, value)}
+          </span>
+        );
+      },
     },
     { key: "source", title: "Source", width: "124px", cell: (row) => <Source row={row} /> },
     {
@@ -154,9 +155,16 @@ function columns(onEdit: (row: SettingRow) => void): Column<SettingRow>[] {
             read-only
           </span>
         ) : (
-          <Button look="quiet" className={styles.change} onClick={() => onEdit(row)} aria-label={`Change ${row.name}`}>
-            Change
-          </Button>
+          onEdit !== null && (
+            <Button
+              look="quiet"
+              className={styles.change}
+              onClick={() => onEdit(row)}
+              aria-label={`Change ${row.name}`}
+            >
+              Change
+            </Button>
+          )
         ),
     },
   ];
@@ -194,7 +202,11 @@ function AboutSetting({ row, onClose }: { row: SettingRow; onClose: () => void }
       <p>
         <Value row={row} />
       </p>
-      <p>This setting is read-only. Brokers read it from their properties file at startup.</p>
+      <p>
+        {row.about.is_read_only
+          ? "This setting is read-only. Brokers read it from their properties file at startup."
+          : "To change it, you need the ALTER_CONFIGS permission on the cluster."}
+      </p>
     </Dialog>
   );
 }
@@ -204,9 +216,8 @@ function EditBrokerSetting(props: {
   broker: string | undefined;
   clusterId: string | undefined;
   onClose: () => void;
-  onDone: () => void;
 }) {
-  const { row, broker, clusterId, onClose, onDone } = props;
+  const { row, broker, clusterId, onClose } = props;
   const now = broker === undefined ? valueOfAll(row) : (row.about.value ?? "");
   return (
     <EditSetting
@@ -217,7 +228,6 @@ function EditBrokerSetting(props: {
       inWords={wordsOf(row)}
       changeTo={(value) => (clusterId === undefined ? null : changeBrokerSetting(clusterId, broker, row.name, value))}
       onClose={onClose}
-      onDone={onDone}
     >
       {row.about.documentation !== null && <p className={styles.documentation}>{row.about.documentation}</p>}
     </EditSetting>

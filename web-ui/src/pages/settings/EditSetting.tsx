@@ -17,13 +17,13 @@ interface EditSettingProps {
   /** Null while the cluster id is unknown. */
   changeTo: (value: string | null) => Change | null;
   onClose: () => void;
-  onDone: () => void;
+
   children?: ReactNode;
 }
 
 /** Sets or resets one setting. */
 export function EditSetting(props: EditSettingProps) {
-  const { name, owner, value, override, inWords, changeTo, onClose, onDone, children } = props;
+  const { name, owner, value, override, inWords, changeTo, onClose, children } = props;
   const isOwn = override !== null;
   const [text, setText] = useState(value);
   const [isReset, setReset] = useState(false);
@@ -47,7 +47,6 @@ export function EditSetting(props: EditSettingProps) {
           ? null
           : `${name} was changed to ${String(now.before ?? "its default")} after this page was loaded. Reload the page.`
       }
-      onDone={onDone}
     >
       {children}
       <Field

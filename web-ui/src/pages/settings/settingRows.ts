@@ -66,5 +66,6 @@ export const overrideOf = (setting: BrokerSetting, broker: string | undefined): 
   setting.synonyms.find((each) => each.name === setting.name && each.source === RUN_TIME[broker === undefined ? 1 : 0])
     ?.value ?? null;
 
-export const defaultOf = (setting: BrokerSetting): string | null =>
-  setting.synonyms.find((each) => each.source === "DEFAULT_CONFIG")?.value ?? null;
+/** The default can be that of another name, with another unit: `log.retention.ms` has that of `log.retention.hours`. */
+export const defaultOf = (setting: BrokerSetting): { name: string; value: string | null } | undefined =>
+  setting.synonyms.find((each) => each.source === "DEFAULT_CONFIG");

@@ -7,6 +7,7 @@ import { MODIFIER } from "../../app/nav";
 import { Button, Field, Select } from "../../design/Controls";
 import { Empty, Loading, PageHead, Panel } from "../../design/Panel";
 import { Shape } from "../../design/Status";
+import { DISCARD_TEXT, useUnsaved } from "../../design/useUnsaved";
 import { grouped } from "../../format/numbers";
 import { Result } from "./Result";
 import styles from "./Sql.module.css";
@@ -38,6 +39,8 @@ export function Sql() {
     gcTime: 0,
     retry: false,
   });
+  // A statement that has run is in the URL.
+  useUnsaved(text.trim() === "" || text.trim() === sql ? null : DISCARD_TEXT, (isSamePath) => isSamePath);
   const fault = answer.error === null ? null : problemFrom(answer.error).detail;
 
   useEffect(() => setText(sql ?? ""), [sql]);

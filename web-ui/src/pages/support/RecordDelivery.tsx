@@ -56,10 +56,7 @@ export function RecordDelivery({ reader, place }: { reader: Reader; place: Recor
           action="Send again"
           change={resend(reader, place)}
           onClose={() => setResending(false)}
-          onDone={(response) => {
-            setResent((response as { resent: boolean }).resent);
-            void found.refetch();
-          }}
+          onDone={(response) => setResent((response as { resent: boolean }).resent)}
         >
           <p>
             Only the {reader.kind} {reader.name} delivers it again, if it matches the filter.

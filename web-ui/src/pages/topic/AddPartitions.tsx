@@ -4,39 +4,35 @@ import { recreated } from "../../api/plan";
 import type { TopicDetail } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { Confirm, LOADING } from "../../design/Confirm";
-import { Field } from "../../design/Controls";
-import { readInteger } from "../../format/numbers";
+import { NumberField } from "../../design/Controls";
+import { numberIn } from "../../format/numbers";
 
 export function AddPartitions({ topic, onClose }: { topic: TopicDetail; onClose: () => void }) {
   const clusterId = useClusterId();
   const [text, setText] = useState("");
-  const wanted = Number(readInteger(text) ?? Number.NaN);
-  const isSound = Number.isInteger(wanted) && wanted > topic.partitions;
+  const wanted = numberIn(text, topic.partitions + 1);
   return (
     <Confirm
       title={`Add partitions to ${topic.name}`}
       onClose={onClose}
       action="Add partitions"
       change={
-        isSound && clusterId !== undefined
-          ? addPartitions(clusterId, topic.name, wanted)
-          : isSound
+        wanted === null
+          ? `Enter a number above ${topic.partitions}.`
+          : clusterId === undefined
             ? LOADING
-            : `Enter a number above ${topic.partitions}.`
+            : addPartitions(clusterId, topic.name, wanted)
       }
       mismatch={(plan) => recreated(topic, plan)}
     >
-      <Field
+      <NumberField
         label="New number of partitions"
         hint={`Currently ${topic.partitions}. The number cannot be decreased later.`}
-      >
-        <input
-          inputMode="numeric"
-          value={text}
-          placeholder={String(topic.partitions + 1)}
-          onChange={(event) => setText(event.target.value)}
-        />
-      </Field>
+        value={text}
+        min={topic.partitions + 1}
+        placeholder={String(topic.partitions + 1)}
+        onChange={setText}
+      />
     </Confirm>
   );
 }

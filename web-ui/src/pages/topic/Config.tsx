@@ -1,4 +1,4 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { changeSetting, type Setting, settingsOf } from "../../api/admin";
 import { useClusterId } from "../../api/useClusterId";
@@ -11,7 +11,7 @@ import { EditSetting } from "../settings/EditSetting";
 import styles from "../settings/Settings.module.css";
 import { SOURCES } from "../settings/sources";
 import { descriptionOf, followsSource, rankOf } from "./commonSettings";
-import { inWords } from "./settingWords";
+import { inWords, withUnit } from "./settingWords";
 import { useTopic } from "./TopicPage";
 
 /** The value that applies without a topic-level override. */
@@ -22,10 +22,9 @@ function defaultOf(setting: Setting): string | null {
 export function Config() {
   const topic = useTopic();
   const clusterId = useClusterId();
-  const cache = useQueryClient();
-  const key = ["settings", clusterId, topic.name];
+
   const settings = useQuery({
-    queryKey: key,
+    queryKey: ["settings", clusterId, topic.name],
     queryFn: () => settingsOf(clusterId!, topic.name),
     enabled: clusterId !== undefined,
   });
@@ -70,7 +69,6 @@ export function Config() {
             clusterId === undefined ? null : changeSetting(clusterId, topic.name, edited.name, value)
           }
           onClose={() => setEdited(null)}
-          onDone={() => void cache.invalidateQueries({ queryKey: key })}
         >
           {descriptionOf(edited.name) !== undefined && (
             <p className={styles.documentation}>{descriptionOf(edited.name)}.</p>
@@ -87,7 +85,7 @@ const SHOWN: Column<Setting>[] = [
   {
     key: "name",
     title: "Setting",
-    width: "310px",
+    width: "260px",
     narrowWidth: "138px",
     wraps: true,
     cell: (setting) => <span className="mono">{setting.name}</span>,
@@ -118,7 +116,9 @@ const SHOWN: Column<Setting>[] = [
     hint: "the value that applies without a topic-level override",
     width: "90px",
     wraps: true,
-    cell: (setting) => <span className="soft">{isOwn(setting) ? defaultOf(setting) : "–"}</span>,
+    cell: (setting) => (
+      <span className="soft">{isOwn(setting) ? withUnit(setting.name, defaultOf(setting)) : "–"}</span>
+    ),
   },
   {
     key: "source",

@@ -13,49 +13,53 @@ import styles from "./Records.module.css";
 const PAGE_RECORDS = 2_000;
 const FORMATS = {
   jsonl: {
-    label: "Save JSON",
+    label: "JSON",
     content: "JSON lines with the stored bytes",
     extension: "jsonl",
     type: "application/jsonl",
   },
-  csv: { label: "Save CSV", content: "CSV with the values as displayed", extension: "csv", type: "text/csv" },
+  csv: { label: "CSV", content: "CSV with the values as displayed", extension: "csv", type: "text/csv" },
   rawCsv: {
-    label: "Save raw CSV",
+    label: "raw CSV",
     content: "CSV without an apostrophe before formulas",
     extension: "csv",
     type: "text/csv",
   },
 };
 
+const ORDER = ["jsonl", "csv", "rawCsv"] as const;
+
 interface ExportProps {
   topic: string;
   reader: RecordReader;
-  /**
-   * The displayed records, if they are the whole selection. Otherwise the selection is read from the query up to the
-   * end offsets.
-   */
-  shown: StoredRecord[] | null;
-  query?: Omit<ReadQuery, "limit">;
-  ends?: ReadonlyMap<number, bigint>;
+  /** The displayed records, in the order of the file. */
+  listed: StoredRecord[];
+  /** Whether they are the whole selection. Otherwise it is read from the query up to the end offsets. */
+  isWhole: boolean;
+  /** Describes the whole selection, such as "All matching records". */
+  selection: string;
+  query: Omit<ReadQuery, "limit">;
+  ends: ReadonlyMap<number, bigint>;
 }
 
-const NO_ENDS = new Map<number, bigint>();
-
-/** Saves the whole selection as a file, up to a limit. If it is stopped, saves the records read so far. */
-export function ExportRecords({ topic, reader, shown, query = { from: "earliest" }, ends = NO_ENDS }: ExportProps) {
+/** Saves the listed records, or the whole selection up to a limit, as a file. If it is stopped, saves the records read so far. */
+export function ExportRecords({ topic, reader, listed, isWhole, selection, query, ends }: ExportProps) {
   const [progress, setProgress] = useState<{ records: number; share: number } | null>(null);
   const [note, setNote] = useState<string | null>(null);
   const running = useRef<AbortController | null>(null);
-  const selection = JSON.stringify(query);
+  const asked = JSON.stringify(query);
   useEffect(() => {
     setNote(null);
     return () => running.current?.abort();
-  }, [selection]);
+  }, [asked]);
 
-  const run = async (format: ExportFormat) => {
-    const name = `${topic}.${FORMATS[format].extension}`;
-    if (shown !== null)
-      return saveFile(name, FORMATS[format].type, [fileHead(format), fileLines(format, shown, reader)]);
+  const save = (format: ExportFormat, parts: string[]) =>
+    saveFile(`${topic}.${FORMATS[format].extension}`, FORMATS[format].type, parts);
+  const saveListed = (format: ExportFormat) => {
+    save(format, [fileHead(format), fileLines(format, listed, reader)]);
+    setNote(`${plural(listed.length, "record")} saved`);
+  };
+  const saveSelection = async (format: ExportFormat) => {
     const stop = new AbortController();
     running.current = stop;
     const parts = [fileHead(format)];
@@ -92,7 +96,7 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
     running.current = null;
     setProgress(null);
     if (stop.signal.aborted && stop.signal.reason !== "saved") return undefined;
-    if (records > 0) saveFile(name, FORMATS[format].type, parts);
+    if (records > 0) save(format, parts);
     setNote(`${plural(records, "record")} saved${stop.signal.aborted ? ", stopped before the end" : end}`);
     return undefined;
   };
@@ -111,12 +115,27 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
       {note !== null && <span role="status">{note}</span>}
       <Menu
         label="Export"
-        disabledBecause={shown?.length === 0 && "No records"}
-        items={(["jsonl", "csv", "rawCsv"] as const).map((format) => ({
-          name: FORMATS[format].label,
-          hint: `${FORMATS[format].content}, at most ${grouped(EXPORT_RECORDS_MAX)} records`,
-          onSelect: () => void run(format),
-        }))}
+        disabledBecause={isWhole && listed.length === 0 && "No records"}
+        items={[
+          ...ORDER.map((format) => ({
+            group: isWhole
+              ? `${selection}: ${grouped(listed.length)}`
+              : `${selection}, up to ${grouped(EXPORT_RECORDS_MAX)}`,
+            name: `Save ${FORMATS[format].label}`,
+            hint: FORMATS[format].content,
+            onSelect: () => (isWhole ? saveListed(format) : void saveSelection(format)),
+          })),
+          ...ORDER.map(
+            (format) =>
+              !isWhole &&
+              listed.length > 0 && {
+                group: `Only the ${grouped(listed.length)} listed`,
+                name: `Save listed as ${FORMATS[format].label}`,
+                hint: FORMATS[format].content,
+                onSelect: () => saveListed(format),
+              },
+          ),
+        ]}
       />
     </span>
   );

@@ -1,7 +1,8 @@
 import type { Holder } from "../../api/types";
+import { ListTable } from "../../design/ListTable";
 import { Panel } from "../../design/Panel";
 import { Status } from "../../design/Status";
-import { type Column, Table } from "../../design/Table";
+import type { Column } from "../../design/Table";
 import { bytes, grouped } from "../../format/numbers";
 import { duration } from "../../format/times";
 import { holderWords, holdsEverything } from "./holders";
@@ -30,11 +31,12 @@ export function HeldRecords({ maxMs, holders }: { maxMs: number; holders: Holder
   const limit = maxMs < 0 ? "without a time limit" : `up to an age of ${duration(maxMs)}`;
   return (
     <Panel flush title={`Held beyond retention, ${limit}`}>
-      <Table
+      <ListTable
         label="Groups that hold records"
         columns={COLUMNS}
-        count={holders.length}
-        rowAt={(index) => holders[index]}
+        rows={holders}
+        keyOf={(row) => holders.indexOf(row)}
+        textOf={(row) => `${row.group || "Dead letters"} ${holderWords(row)}`}
         empty="You are not authorized to describe these groups."
       />
     </Panel>

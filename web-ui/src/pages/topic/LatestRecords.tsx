@@ -91,12 +91,7 @@ export function LatestRecords() {
         </Button>
       )}
       {edited !== null && (
-        <EditKey
-          topic={topic}
-          record={edited === "new" ? null : edited}
-          onClose={() => setEdited(null)}
-          onDone={() => void pages.refetch()}
-        />
+        <EditKey topic={topic} record={edited === "new" ? null : edited} onClose={() => setEdited(null)} />
       )}
     </Panel>
   );
@@ -108,11 +103,18 @@ const previewOf = (value: Displayed) => (
 
 const columnsOf = (withDates: (record: StoredRecord) => StoredRecord): Column<StoredRecord>[] => [
   // A key is shown as it is typed to look it up or change it.
-  { key: "key", title: "Key", width: "minmax(120px, 0.5fr)", cell: (record) => previewOf(viewOf(record, "key")) },
+  {
+    key: "key",
+    title: "Key",
+    width: "minmax(120px, 0.5fr)",
+    narrowWidth: "84px",
+    cell: (record) => previewOf(viewOf(record, "key")),
+  },
   {
     key: "value",
     title: "Value",
     width: "minmax(200px, 1.5fr)",
+    narrowWidth: "minmax(124px, 1fr)",
     cell: (record) => previewOf(viewOf(withDates(record), "value")),
   },
   { key: "time", title: "Written", width: "172px", cell: ({ timestamp }) => <time>{recordTime(timestamp)}</time> },
@@ -138,6 +140,7 @@ function changing(onEdit: (record: StoredRecord) => void): Column<StoredRecord> 
     key: "edit",
     title: <span className="visually-hidden">Change</span>,
     width: "76px",
+    narrowWidth: "70px",
     numeric: true,
     cell: (record) => (
       <Button

@@ -48,6 +48,8 @@ export function Partitions() {
   const { topic: name } = route.useParams();
   const [sort, setSort] = useState<Sort>({ key: "id", order: "asc" });
   const [marked, setMarked] = useState<number | null>(null);
+  // Not derived from the rows, whose order can change with each update.
+  const [revealed, setRevealed] = useState(-1);
   const rows = sortedPartitions(topic.partitionsById, sort);
   const brokers = [...new Set(rows.flatMap((row) => row.partition.replicas))].toSorted((a, b) => a - b);
 
@@ -66,7 +68,10 @@ export function Partitions() {
                 aria-pressed={id === marked}
                 title={`${name}-${id}: ${HEAT_WORDS[heat(partition)]}, lag ${seconds(worstLagSeconds(partition))}`}
                 aria-label={`partition ${id}: ${HEAT_WORDS[heat(partition)]}`}
-                onClick={() => setMarked(id === marked ? null : id)}
+                onClick={() => {
+                  setMarked(id === marked ? null : id);
+                  setRevealed(id === marked ? -1 : rows.findIndex((row) => row.id === id));
+                }}
               />
             ))}
           </div>
@@ -93,6 +98,7 @@ export function Partitions() {
           rowAt={(index) => rows[index]}
           keyAt={(index) => rows[index]?.id ?? index}
           isMarked={(row) => row.id === marked}
+          revealed={revealed}
           sort={sort}
           onSort={setSort}
           {...(rows.length > VIRTUAL_FROM ? { height: "calc(100vh - 220px)" } : {})}
@@ -106,7 +112,7 @@ const OFFSETS: Column<Row> = {
   key: "records",
   title: "Offsets",
   hint: "end − start",
-  width: "minmax(110px, 1fr)",
+  width: "minmax(86px, 1fr)",
   numeric: true,
   sortable: true,
   cell: ({ partition }) => grouped(recordsIn(partition)),
@@ -131,7 +137,7 @@ const MIRROR: Column<Row> = {
   key: "mirror",
   title: "Mirror lag",
   hint: "how far the copy is behind its source",
-  width: "minmax(200px, 2fr)",
+  width: "minmax(110px, 2fr)",
   cell: ({ partition: { mirror } }) =>
     mirror?.problem == null ? (
       mirror != null && mirrorLag(mirror)
@@ -184,7 +190,7 @@ function columns(brokers: number[], isCompacted: boolean, isMirrored: boolean, i
     {
       key: "lag",
       title: "Follower lag",
-      width: "minmax(160px, 1fr)",
+      width: "minmax(130px, 1.4fr)",
       numeric: true,
       sortable: true,
       cell: ({ partition }) => <FollowerLag partition={partition} />,
@@ -193,14 +199,14 @@ function columns(brokers: number[], isCompacted: boolean, isMirrored: boolean, i
     {
       key: "start",
       title: "Start",
-      width: "minmax(110px, 1fr)",
+      width: "minmax(86px, 1fr)",
       numeric: true,
       cell: ({ partition }) => <span className="soft">{grouped(partition.startOffset)}</span>,
     },
     {
       key: "end",
       title: "End",
-      width: "minmax(110px, 1fr)",
+      width: "minmax(86px, 1fr)",
       numeric: true,
       cell: ({ partition }) => grouped(partition.endOffset),
     },

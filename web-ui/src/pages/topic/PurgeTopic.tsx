@@ -8,6 +8,7 @@ import { Field, Select } from "../../design/Controls";
 import { type Column, Table } from "../../design/Table";
 import { grouped, plural, readInteger } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
+import { endsOf } from "./RecordList";
 import styles from "./Topic.module.css";
 import { interpreted, readTime, TIME_EXAMPLES } from "./typedTime";
 
@@ -24,6 +25,14 @@ export function firstKept(until: Until, detail: string, nowMs: number): string |
   if (until === "all") return "latest";
   if (until === "offset") return readInteger(detail);
   return readTime(detail, nowMs);
+}
+
+/**
+ * The position of one offset in all partitions. The API rejects an offset beyond the end of a partition, so a shorter one
+ * gets its end.
+ */
+export function inEachPartition(topic: string, offset: bigint, ends: (bigint | undefined)[]): string {
+  return `${topic}:${ends.map((end = offset, id) => `${id}=${end < offset ? end : offset}`).join(",")}`;
 }
 
 const COLUMNS: Column<DeletedRecords>[] = [
@@ -52,7 +61,20 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
   const [detail, setDetail] = useState("");
   const [partition, setPartition] = useState("");
 
-  const before = firstKept(until, detail, useExactNow());
+  const typed = firstKept(until, detail, useExactNow());
+  // The ends are taken when the input changes, so that the plan of a busy topic stays on the screen.
+  const [ends, setEnds] = useState(() => endsOf(topic.partitionsById, undefined));
+  const ids = partition === "" ? Array.from({ length: topic.partitions }, (_, id) => id) : [Number(partition)];
+  const offset = until === "offset" && typed !== null ? BigInt(typed) : null;
+  const highest = ids.map((id) => ends.get(id) ?? offset ?? 0n).reduce((left, right) => (left > right ? left : right));
+  const before =
+    offset !== null && partition === ""
+      ? inEachPartition(
+          topic.name,
+          offset,
+          ids.map((id) => ends.get(id)),
+        )
+      : typed;
   const partitions = [
     { value: "", name: "all partitions" },
     ...Object.keys(topic.partitionsById).map((id) => ({ value: id, name: `partition ${id}` })),
@@ -73,7 +95,9 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
           ? before === null
             ? `Enter ${until === "time" ? "a time" : "an offset"}.`
             : LOADING
-          : deleteRecords(clusterId, topic.name, before, partition === "" ? null : Number(partition))
+          : offset !== null && offset > highest
+            ? `The records end before offset ${highest}. Enter at most that, or select All records.`
+            : deleteRecords(clusterId, topic.name, before, partition === "" ? null : Number(partition))
       }
       apply={({ position, records_count: count }) =>
         position === null || count === 0 ? null : deleteRecords(clusterId!, topic.name, position)
@@ -98,7 +122,10 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
                 <input
                   value={detail}
                   aria-invalid={before === null}
-                  onChange={(event) => setDetail(event.target.value)}
+                  onChange={(event) => {
+                    setDetail(event.target.value);
+                    setEnds(endsOf(topic.partitionsById, undefined));
+                  }}
                   spellCheck={false}
                   autoComplete="off"
                 />

@@ -9,7 +9,7 @@ import { grouped, plural } from "../../format/numbers";
 import { ExportRecords } from "./ExportRecords";
 import type { ListProps } from "./listProps";
 import { readNewest } from "./newest";
-import { leftOf } from "./recordExport";
+import { inLogOrder, leftOf } from "./recordExport";
 import { RecordTable } from "./RecordTable";
 import { LATEST_DEFAULT, parseFrom } from "./startAt";
 import { useTopic } from "./TopicPage";
@@ -95,8 +95,14 @@ export function RecordList({ list }: { list: ListProps }) {
           <ExportRecords
             topic={topic.name}
             reader={list.reader}
-            shown={mayHaveMore ? null : records}
-            query={query}
+            listed={latest === null ? records : inLogOrder(records)}
+            isWhole={latest === null ? !mayHaveMore : records.length < latest && search.to === undefined}
+            selection={
+              latest !== null && search.to === undefined
+                ? `All records of the ${at.partition === undefined ? "topic" : "partition"}`
+                : "All records of the range"
+            }
+            query={latest === null ? query : { ...query, from: "earliest" }}
             ends={ends}
           />
           <Button onClick={() => list.onColumns(records)}>Columns</Button>

@@ -1,13 +1,15 @@
 import { getRouteApi } from "@tanstack/react-router";
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useCallback, useEffect, useMemo } from "react";
 import type { ReadQuery } from "../../api/records";
 import { Bar } from "../../design/Bar";
 import { Button } from "../../design/Controls";
-import { Empty, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, Notice, Panel, ProblemNote } from "../../design/Panel";
 import { plural } from "../../format/numbers";
 import { ExportRecords } from "./ExportRecords";
 import type { ListProps } from "./listProps";
-import { expressionsOf } from "./recordFilter";
+import { inLogOrder } from "./recordExport";
+import { expressionsOf, withoutLayout } from "./recordFilter";
+import { endsOf } from "./RecordList";
 import { RecordTable } from "./RecordTable";
 import styles from "./Records.module.css";
 import { readOf, type SearchRun, searchedWords, totalOf } from "./searchRun";
@@ -24,12 +26,22 @@ export function SearchResults({ list }: { list: ListProps }) {
   const topic = useTopic();
   const { from, to, partition, filter } = route.useSearch();
   const navigate = route.useNavigate();
+  const only = parseFrom(from, partition, true).partition;
   const query = useMemo((): ReadQuery => {
-    const only = parseFrom(from, partition, true).partition;
     return { from: from ?? "earliest", to, partition: only, limit: FOUND_MAX, search: expressionsOf(filter) };
-  }, [from, to, partition, filter]);
+  }, [from, to, only, filter]);
   const { run, stop, goOn } = useSearchRun(topic.name, query);
 
+  const compact = withoutLayout(filter ?? "");
+  const searchCompact = useCallback(
+    () => void navigate({ search: (old) => ({ ...old, filter: compact }), replace: true }),
+    [navigate, compact],
+  );
+  // The record pane adds spaces to JSON, so text that was copied from it may not be stored that way.
+  const isMissed = compact !== filter && run.phase === "end" && run.found.length === 0;
+  useEffect(() => {
+    if (isMissed) searchCompact();
+  }, [isMissed, searchCompact]);
   const isWhole = from === undefined && to === undefined && query.partition === undefined;
   const searchWhole = () =>
     void navigate({ search: (old) => ({ ...old, from: undefined, to: undefined, partition: undefined }) });
@@ -51,7 +63,15 @@ export function SearchResults({ list }: { list: ListProps }) {
       actions={
         <>
           {run.found.length > 0 && run.phase !== "running" && (
-            <ExportRecords topic={topic.name} reader={list.reader} shown={run.found} />
+            <ExportRecords
+              topic={topic.name}
+              reader={list.reader}
+              listed={inLogOrder(run.found)}
+              isWhole={run.phase === "end"}
+              selection="All matching records"
+              query={query}
+              ends={endsOf(topic.partitionsById, only)}
+            />
           )}
           <Button onClick={() => list.onColumns(run.found)}>Columns</Button>
           {run.phase === "running" && <Button onClick={stop}>Stop</Button>}
@@ -65,6 +85,12 @@ export function SearchResults({ list }: { list: ListProps }) {
       flush
     >
       {run.problem !== null && <ProblemNote problem={run.problem} />}
+      {compact !== filter && (
+        <Notice>
+          Other records may store this JSON without the spaces.{" "}
+          <Button onClick={searchCompact}>Search without them</Button>
+        </Notice>
+      )}
       <p className="visually-hidden" role="status">
         {run.phase === "running" ? "" : `${plural(run.found.length, "record")} found, ${searchedWords(run)}`}
       </p>

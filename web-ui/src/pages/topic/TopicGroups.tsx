@@ -1,8 +1,9 @@
 import { Link } from "@tanstack/react-router";
 import type { TopicDetail } from "../../api/types";
+import { ListTable } from "../../design/ListTable";
 import { Notice, Panel } from "../../design/Panel";
 import { Status } from "../../design/Status";
-import { type Column, Table } from "../../design/Table";
+import type { Column } from "../../design/Table";
 import { compareLong, grouped } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import { GroupsNotMeasured } from "../groups/GroupsNotMeasured";
@@ -63,11 +64,12 @@ export function TopicGroups() {
         ) : (
           topic.groupsComplete === false && <GroupsNotMeasured />
         )}
-        <Table
+        <ListTable
           label={`Groups that read ${topic.name}`}
           columns={COLUMNS}
-          count={rows.length}
-          rowAt={(index) => rows[index]}
+          rows={rows}
+          keyOf={(row) => row.name}
+          textOf={(row) => `${row.name} ${groupStateWords(row.state)}`}
           empty={
             <NoneVisible
               things="consumer groups"

@@ -32,6 +32,7 @@ const ProduceDialog = lazy(() =>
 const CreateTopic = lazy(() => import("../topics/CreateTopic").then((module) => ({ default: module.CreateTopic })));
 const EraseKeys = lazy(() => import("./EraseKeys").then((module) => ({ default: module.EraseKeys })));
 const ImportCsv = lazy(() => import("../csv/ImportCsv").then((module) => ({ default: module.ImportCsv })));
+const ImportJson = lazy(() => import("../csv/ImportJson").then((module) => ({ default: module.ImportJson })));
 const PurgeTopic = lazy(() => import("./PurgeTopic").then((module) => ({ default: module.PurgeTopic })));
 
 const TICK_MS = 10_000;
@@ -73,7 +74,9 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
   const nowMs = useNow(TICK_MS);
   const navigate = route.useNavigate();
   const showsRecords = useMatchRoute()({ to: "/topics/$topic/records" }) !== false;
-  const [dialog, setDialog] = useState<"copy" | "csv" | "delete" | "erase" | "grow" | "produce" | "purge" | null>(null);
+  const [dialog, setDialog] = useState<
+    "copy" | "csv" | "delete" | "erase" | "grow" | "json" | "produce" | "purge" | null
+  >(null);
   const compaction = compactionOf(Object.values(about.partitionsById));
   const may = (operation: string) => about.allowed.includes(operation);
   const { mirror } = about;
@@ -110,6 +113,11 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
               label="Actions"
               items={[
                 mayChange("WRITE") && { name: "Import CSV", onSelect: () => setDialog("csv") },
+                mayChange("WRITE") && {
+                  name: "Import JSON",
+                  hint: "Import a file from Save JSON",
+                  onSelect: () => setDialog("json"),
+                },
                 mayChange("WRITE") && {
                   name: "Trace a record",
                   onSelect: () => void navigate({ to: "/follow", search: { topic: name } }),
@@ -212,6 +220,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
       <Suspense fallback={null}>
         {dialog === "produce" && <ProduceDialog topic={name} onClose={() => setDialog(null)} />}
         {dialog === "csv" && <ImportCsv topic={about} onClose={() => setDialog(null)} />}
+        {dialog === "json" && <ImportJson topic={about} onClose={() => setDialog(null)} />}
         {dialog === "copy" && <CreateTopic like={name} onClose={() => setDialog(null)} />}
         {dialog === "erase" && <EraseKeys topic={about} onClose={() => setDialog(null)} />}
         {dialog === "purge" && <PurgeTopic topic={about} onClose={() => setDialog(null)} />}
@@ -236,7 +245,7 @@ function DeleteTopic({ topic, onClose }: { topic: TopicDetail; onClose: () => vo
       isConfirmed={typed === topic.name}
       mismatch={(plan) => recreated(topic, plan)}
       command={taffrail("topic delete", [topic.name])}
-      onDone={() => void navigate({ to: "/topics" })}
+      onDone={() => navigate({ to: "/topics" })}
     >
       <label className={styles.typed}>
         Type the topic name to confirm

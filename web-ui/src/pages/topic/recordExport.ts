@@ -77,11 +77,15 @@ export async function* readOn(
   }
 }
 
-const COLUMNS = ["partition", "offset", "timestamp", "key", "value", "headers"] as const;
+export const CSV_COLUMNS = ["partition", "offset", "timestamp", "key", "value", "headers"] as const;
+
+/** An import writes a file in its order, so a list that is sorted by time must not decide which record of a key is last. */
+export const inLogOrder = (records: StoredRecord[]): StoredRecord[] =>
+  records.toSorted((left, right) => left.partition - right.partition || left.offset - right.offset);
 
 /** The header of a file. */
 export function fileHead(format: ExportFormat): string {
-  return format === "jsonl" ? "" : `${COLUMNS.join(",")}\r\n`;
+  return format === "jsonl" ? "" : `${CSV_COLUMNS.join(",")}\r\n`;
 }
 
 /**

@@ -42,6 +42,14 @@ export function readTime(typed: string, nowMs: number, isEnd = false, start?: st
   return time === null ? null : iso(new Date(year, month - 1, date, ...time).getTime());
 }
 
+/** The API's parameter for a typed time of delivery; null if it is none. A time of day alone would not name its day. */
+export function deliveryOf(typed: string): { deliver_after?: string; deliver_at?: string } | null {
+  const text = typed.trim();
+  if (/^(?:\d+(?:ms|[smhdw]))+$/.test(text)) return { deliver_after: text };
+  const time = /^\d{4}-/.test(text) ? readTime(text, 0) : null;
+  return time === null ? null : { deliver_at: time };
+}
+
 type Clock = [hours: number, minutes: number, seconds: number, milliseconds: number];
 
 function clockOf(text: string): Clock | null {

@@ -5,7 +5,7 @@ import { createTopic } from "../../api/admin";
 import { definitionOf } from "../../api/topicFiles";
 import type { TopicDetail } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
-import { Confirm } from "../../design/Confirm";
+import { Confirm, LOADING } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
 import { Failure } from "../../design/Pending";
 import { readInteger } from "../../format/numbers";
@@ -72,7 +72,11 @@ export function CreateTopic({ like = "", onClose }: { like?: string; onClose: ()
       change={
         isSound
           ? createTopic(clusterId, name, partitionCount, replication, settings)
-          : "Enter a name, and correct the marked fields."
+          : !isNamed
+            ? "Enter a valid name."
+            : clusterId === undefined
+              ? LOADING
+              : "Correct the fields above."
       }
       command={command}
       onDone={() => void navigate({ to: "/topics/$topic/records", params: { topic: name } })}

@@ -33,7 +33,7 @@ const COLUMNS: Column<Topic>[] = [
   {
     key: "name",
     title: "Topic",
-    width: "minmax(220px, 3fr)",
+    width: "minmax(190px, 3fr)",
     sortable: true,
     cell: (topic) => (
       <span className={styles.name}>
@@ -51,7 +51,7 @@ const COLUMNS: Column<Topic>[] = [
   {
     key: "partitions",
     title: "Partitions",
-    width: "80px",
+    width: "72px",
     numeric: true,
     sortable: true,
     cell: (topic) => topic.partitions,
@@ -60,7 +60,7 @@ const COLUMNS: Column<Topic>[] = [
     key: "replicas",
     title: "Replicas",
     hint: "with one replica, the loss of a broker stops the topic",
-    width: "74px",
+    width: "64px",
     numeric: true,
     sortable: true,
     cell: (topic) => topic.replicationFactor,
@@ -68,7 +68,7 @@ const COLUMNS: Column<Topic>[] = [
   {
     key: "records",
     title: "Records in",
-    width: "96px",
+    width: "78px",
     numeric: true,
     sortable: true,
     cell: (topic) => quiet(topic.recordsInPerS, perSecond),
@@ -76,7 +76,7 @@ const COLUMNS: Column<Topic>[] = [
   {
     key: "bytes",
     title: "Bytes in",
-    width: "100px",
+    width: "78px",
     numeric: true,
     sortable: true,
     cell: (topic) => quiet(topic.bytesInPerS, bytesPerSecond),
@@ -85,7 +85,7 @@ const COLUMNS: Column<Topic>[] = [
     key: "count",
     title: "Records",
     hint: "an upper limit: offsets, which include transaction markers and aborted and compacted records",
-    width: "124px",
+    width: "104px",
     numeric: true,
     cell: (topic) => <OffsetCount key={topic.id} topic={topic} />,
   },
@@ -93,7 +93,7 @@ const COLUMNS: Column<Topic>[] = [
     key: "size",
     title: "Size",
     hint: "size on the leaders' disks and in object storage",
-    width: "90px",
+    width: "66px",
     numeric: true,
     sortable: true,
     cell: ({ sizeBytes, remoteBytes }) => (
@@ -106,7 +106,7 @@ const COLUMNS: Column<Topic>[] = [
     key: "retention",
     title: "Retention",
     hint: "retention.ms",
-    width: "72px",
+    width: "62px",
     numeric: true,
     cell: (topic) => <span className="soft">{duration(topic.retentionMs)}</span>,
   },
@@ -114,7 +114,7 @@ const COLUMNS: Column<Topic>[] = [
     key: "lag",
     title: "Highest lag",
     hint: "consumer group with the highest lag",
-    width: "minmax(140px, 0.8fr)",
+    width: "minmax(120px, 0.8fr)",
     numeric: true,
     sortable: true,
     cell: (topic) =>

@@ -114,7 +114,7 @@ paths:
         schema: {type: boolean}
       - name: dry_run
         in: query
-        description: With mode=csv, validates the rows and returns a CsvPreview instead of writing them.
+        description: Validates the records instead of writing them. With mode=csv, it returns a CsvPreview, or the rows as record objects if the request accepts application/x-ndjson. With mode=record and a body of lines, it returns a RecordCheck.
         schema: {type: boolean}
       - name: Kafka-Key
         in: header
@@ -151,6 +151,7 @@ paths:
                 anyOf:
                 - {$ref: '#/components/schemas/BatchResults'}
                 - {$ref: '#/components/schemas/CsvPreview'}
+                - {$ref: '#/components/schemas/RecordCheck'}
             application/x-ndjson:
               schema:
                 anyOf:
@@ -711,6 +712,12 @@ components:
         results: {type: array, items: {$ref: '#/components/schemas/RecordResult'}}
         ok: {type: integer, format: int32}
         failed: {type: integer, format: int32}
+    RecordCheck:
+      type: object
+      required: [dry_run, rows]
+      properties:
+        dry_run: {type: boolean}
+        rows: {type: integer, format: int32}
     CsvPreview:
       type: object
       required: [dry_run, rows, has_schema, columns, records]

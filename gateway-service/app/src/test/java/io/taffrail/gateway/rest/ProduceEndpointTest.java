@@ -131,6 +131,45 @@ class ProduceEndpointTest {
     }
 
     @Test
+    void aCsvDryRunReturnsRecordObjectsThatStoreTheSameRecords() throws Exception {
+        gateway.cluster().addTopic("converted", 1);
+        String path = "/topics/converted/records";
+        String csv = "zip;eur\n" + "10115;7\n".repeat(9_000) + "01067;1.250,50\n";
+
+        String lines =
+                http.post(
+                                path + "?mode=csv&infer_types=true&key_column=zip&dry_run=true",
+                                csv,
+                                "Accept",
+                                "application/x-ndjson")
+                        .body();
+
+        assertThat(lines.lines()).hasSize(9_001);
+        assertThat(http.records("converted")).contains("\"records\":[]");
+        http.post(path + "?mode=record", lines.lines().toList().getLast());
+        assertThat(http.records("converted"))
+                .contains("\"key\":\"01067\",\"value\":{\"zip\":\"01067\",\"eur\":1250.50}");
+    }
+
+    @Test
+    void aDryRunOfRecordObjectsNamesTheFirstThatTheTopicRejects() throws Exception {
+        gateway.cluster().addTopic("checked", 2);
+        String path = "/topics/checked/records?mode=record&dry_run=true";
+        String[] type = {"Content-Type", "application/x-ndjson"};
+        String valid =
+                "{\"value\":1,\"partition\":1}\n".repeat(20_000)
+                        + "{\"value\":2,\"deliver_after\":\"1h\"}\n";
+
+        assertThat(http.post(path, valid, type).body()).contains("\"rows\":20001");
+        assertThat(http.post(path, valid + "{\"value\":3,\"partition\":2}", type).body())
+                .contains("record 20001 failed", "partition 2");
+        assertThat(http.records("checked")).contains("\"records\":[]");
+        assertThat(http.get("/topics/__scheduled.checked").statusCode()).isEqualTo(404);
+        assertThat(http.post(path.replace("checked", "unchecked"), valid, type).statusCode())
+                .isEqualTo(404);
+    }
+
+    @Test
     void aCsvDryRunDoesNotCreateTheTopic() throws Exception {
         assertThat(
                         http.post("/topics/previewed/records?mode=csv&dry_run=true", "a\nx\n")

@@ -89,6 +89,30 @@ public final class AtomicWriteValidator {
     }
 
     /**
+     * The reason why one of the records cannot be written, or null. Nothing is created or kept.
+     *
+     * @param firstNumber the number of the first record in the request
+     */
+    public @Nullable Rejection firstRejection(
+            CallerAccess caller, TopicImage topic, List<NewRecord> records, int firstNumber) {
+        return switch (producer.form(topic)) {
+            case CallResult.Failure<RecordForm>(Rejection why) -> why;
+            case CallResult.Success<RecordForm>(RecordForm form) -> {
+                var target = new Target(topic, form, producer.stableKeys(topic, form));
+                for (int i = 0; i < records.size(); i++) {
+                    // Admitting a delayed record would create the topic's schedule.
+                    NewRecord record = records.get(i).withDelay(null);
+                    if (place(caller, target, record, (_, _) -> null)
+                            instanceof CallResult.Failure<TopicRecord>(Rejection why)) {
+                        yield ofRecord(firstNumber + i, why);
+                    }
+                }
+                yield null;
+            }
+        };
+    }
+
+    /**
      * Validates a write to any topics and groups. No topic is created until all permissions have
      * been checked.
      */

@@ -12,6 +12,7 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.origin.ClientAddress;
 import io.taffrail.gateway.produce.BatchingProducer;
@@ -20,6 +21,7 @@ import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -173,9 +175,14 @@ public final class ProduceEndpoint {
 
     /** Does not create the topic. */
     private void preview(HttpCall call, String topic) throws IOException, InterruptedException {
+        if (NdjsonLines.hasEnvelopes(call) && hasLines(call)) {
+            check(call, existingTarget(call, topic).get());
+            return;
+        }
         if (!CsvRows.isRequested(call)) {
             throw new ProblemException(
-                    Problem.badRequest("dry_run requires mode=csv. Nothing was changed."));
+                    Problem.badRequest(
+                            "dry_run requires mode=csv, or mode=record with Content-Type: application/x-ndjson. Nothing was changed."));
         }
         var rows = new CsvRows(call, schemas, topic, topics.recordBytesMax(topic));
         if (topics.isCompacted(topic) && !rows.hasKey()) {
@@ -184,7 +191,29 @@ public final class ProduceEndpoint {
                             "Topic " + topic + " is compacted and requires keys. Set key_column."));
         }
         try (HeldBytes text = bodies.holdText(call.request())) {
-            rows.preview(text, bodies.memory()).send(call, topic);
+            CsvPreview preview = rows.preview(text, bodies.memory());
+            if (call.accepts(ConvertedRows.MEDIA_TYPE)) {
+                ConvertedRows.send(call, rows.records(text, clock.nowMs()), bodies.memory());
+            } else {
+                preview.send(call, topic);
+            }
+        }
+    }
+
+    /** The dry run of record objects. */
+    private void check(HttpCall call, TopicImage topic) throws IOException, InterruptedException {
+        try (HeldBytes text = bodies.holdText(call.request())) {
+            RecordSource records =
+                    RequestedEncoding.of(call, schemas)
+                            .encode(new HeldLines(text, NdjsonLines.of(call), clock.nowMs()));
+            int count = pipeline.check(call.caller(), topic, records);
+            call.json(
+                    200,
+                    new JsonBytes(64)
+                            .ascii("{\"dry_run\":true,\"rows\":")
+                            .number(count)
+                            .ascii("}")
+                            .toByteArray());
         }
     }
 

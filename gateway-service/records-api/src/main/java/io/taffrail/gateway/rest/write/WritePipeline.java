@@ -498,6 +498,29 @@ public final class WritePipeline {
         }
     }
 
+    /**
+     * Validates records as a write would, and writes nothing.
+     *
+     * @return their number
+     * @throws ProblemException for the first invalid record
+     */
+    int check(CallerAccess caller, TopicImage topic, RecordSource records)
+            throws InterruptedException {
+        int count = 0;
+        while (records.hasNext()) {
+            try (ReservedMemory _ = memory.sending().takeInProgress(records.nextHeapBytes())) {
+                List<NewRecord> portion = records.next();
+                if (validator.firstRejection(caller, topic, portion, count)
+                        instanceof Rejection why) {
+                    throw new ProblemException(Problem.of(why));
+                }
+                count += portion.size();
+            }
+            Thread.yield();
+        }
+        return count;
+    }
+
     /** Whether the first portion has only tombstones. */
     boolean startsWithTombstones(RecordSource records) throws InterruptedException {
         if (!records.hasNext()) {
