@@ -344,8 +344,10 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
         await dialog.getByLabel(/^Keys/).fill("k");
         await dialog.getByRole("button", { name: "Count records" }).click();
       },
-      state: (name) =>
-        read(`${CLUSTER}/erasures`, ({ data }) => data.filter((each) => each.topic_names.includes(name)).length),
+      state: async (name) => [
+        await topicState(name),
+        await read(`${CLUSTER}/erasures`, ({ data }) => data.filter((each) => each.topic_names.includes(name)).length),
+      ],
       change: recreate,
       isChangeElsewhere: true,
       announces: { healthy: /erases from topic \S+: 1 record/ },

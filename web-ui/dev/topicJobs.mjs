@@ -355,9 +355,7 @@ const JOBS = {
     await submit(page, "Write");
     await sees(page.getByRole("table"), "two euros");
     await button(page, "Change tea").click();
-    await dialog(page)
-      .getByLabel(/^Delete this key/)
-      .check();
+    await dialog(page).getByLabel("Delete this key").check();
     await submit(page, "Delete");
     await sees(page, "No key has a value.");
   },

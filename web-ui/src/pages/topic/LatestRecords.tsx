@@ -106,7 +106,7 @@ const columnsOf = (withDates: (record: StoredRecord) => StoredRecord): Column<St
   {
     key: "key",
     title: "Key",
-    width: "minmax(120px, 0.5fr)",
+    width: "minmax(120px, 1fr)",
     narrowWidth: "84px",
     cell: (record) => previewOf(viewOf(record, "key")),
   },

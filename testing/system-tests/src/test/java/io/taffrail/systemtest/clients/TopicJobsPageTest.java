@@ -9,6 +9,7 @@ import io.taffrail.systemtest.SourceTree;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -24,6 +25,7 @@ class TopicJobsPageTest {
     @TempDir Path directory;
 
     @Test
+    @Timeout(SCRIPT_S_MAX + 100)
     void aTopicAndItsDataAreCreatedRepairedAndDeleted() throws Exception {
         Installed.assumeChromium();
         try (var node = SecuredNode.start(directory)) {
