@@ -69,6 +69,10 @@ public final class Connectors {
 
     /** The topics that the connector has used, or none if the worker does not track them. */
     List<String> topics(String name) throws InterruptedException {
+        // Such a connector may have been created through the worker's own API, and is still listed.
+        if (!ConnectorNames.isUsable(name)) {
+            return List.of();
+        }
         List<String> topics = new ArrayList<>();
         connect.find(path(name) + "/topics")
                 .ifPresent(found ->

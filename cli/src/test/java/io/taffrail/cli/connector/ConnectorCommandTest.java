@@ -6,6 +6,7 @@ import io.taffrail.cli.Captured;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,6 +105,20 @@ class ConnectorCommandTest {
         assertThat(run("describe", "orders", "--format", "json").output())
                 .contains("B.java:1")
                 .doesNotContain("\"one\"", "three");
+    }
+
+    @Test
+    void aNameThatAWorkerCannotManageIsRejectedButListed() {
+        for (String name : List.of("b/c d", "50%", "a\\b", "..")) {
+            Captured created = run("create", name, "-c", "connector.class=FileStreamSource");
+
+            assertThat(created.exitCode()).as(name).isNotZero();
+            assertThat(created.output()).contains("cannot manage a connector named '" + name + "'");
+        }
+        assertThat(worker.changes()).noneMatch(each -> each.contains(" /connectors"));
+
+        worker.knows("GET /connectors?expand=status", "{\"b/c\":{\"status\":" + RUNNING + "}}");
+        assertThat(run("list").output()).containsPattern("b/c +sink +running");
     }
 
     @Test

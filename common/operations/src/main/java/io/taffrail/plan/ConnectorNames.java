@@ -12,11 +12,15 @@ public final class ConnectorNames {
 
     private ConnectorNames() {}
 
+    public static boolean isUsable(String name) {
+        return !UNUSABLE.matcher(name).find();
+    }
+
     /**
      * @throws PlanException if a worker could not manage a connector of that name
      */
     public static void require(String name) {
-        if (UNUSABLE.matcher(name).find()) {
+        if (!isUsable(name)) {
             throw PlanException.invalid(
                     "A worker cannot manage a connector named '%s'. Use a name without /, \\, %%, control characters and surrounding spaces, which is not empty, . or ..",
                     name);

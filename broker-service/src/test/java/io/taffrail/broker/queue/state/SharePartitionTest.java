@@ -8,6 +8,7 @@ import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.HeldLocks;
+import io.taffrail.protocol.wire.QueueResult;
 import io.taffrail.protocol.wire.WorkerSession;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -121,6 +122,30 @@ class SharePartitionTest {
         assertThat(reloaded.ready()).isZero();
         reloaded.expire(60);
         assertThat(reloaded.ready()).isOne();
+    }
+
+    @Test
+    void endingTheDelaysKeepsLocksAndDeliveryCounts() {
+        var settings =
+                new QueueSettings(
+                        1_000, 5, 100, 100, null, false, true, 200_000, 300_000, 0, false, false,
+                        "", false, false, false, 0);
+        state.configure(settings);
+        state.admit(4);
+        fetch(state, "a", 4, 1);
+        acknowledge(0, 1, Type.RELEASE);
+        acknowledge(3, 3, Type.ACCEPT);
+        assertThat(state.ready()).isZero();
+
+        assertThat(state.endDelays()).isEqualTo(QueueResult.DONE);
+
+        assertThat(state.endDelays()).isEqualTo(QueueResult.UNCHANGED);
+        assertThat(fetch(restored(state.snapshot(LOG, 0, 0), LOG, settings), "b", 2, 1))
+                .isNotEmpty()
+                .allMatch(range -> range.last() <= 1);
+        assertThat(fetch(state, "b", 1, 1)).containsExactly(new Range(0, 0, 2));
+        assertThat(fetch(state, "b", 4, 1)).containsExactly(new Range(1, 1, 2));
+        acknowledge(2, 2, Type.ACCEPT);
     }
 
     @Test

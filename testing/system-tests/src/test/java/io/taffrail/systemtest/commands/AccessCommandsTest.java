@@ -93,6 +93,33 @@ class AccessCommandsTest {
     }
 
     @Test
+    void anUnknownMemberIsAddedWithAWarning() {
+        addUser("known");
+
+        assertThat(run("user-group add typists known")).doesNotContain("Warning");
+        assertThat(run("user-group add typists knwon"))
+                .contains("Warning: User knwon has no password", "added knwon to typists");
+    }
+
+    @Test
+    void aUsersQuotasAreInTheAccountAndInThePlanOfTheDeletion() {
+        addUser("limited");
+        node.call(
+                "POST", "quotas:alter", "{'user':'limited','quotas':{'producer_byte_rate':1024}}");
+        node.call(
+                "POST",
+                "quotas:alter",
+                "{'user':'neighbour','quotas':{'consumer_byte_rate':1024}}");
+
+        assertThat(node.send("limited", "GET", "quotas", "").statusCode()).isEqualTo(403);
+        assertThat(node.send("limited", "GET", "account/quotas", "").body())
+                .contains("producer_byte_rate")
+                .doesNotContain("neighbour");
+        assertThat(run("user delete limited --dry-run"))
+                .contains("quotas (producer_byte_rate) are kept");
+    }
+
+    @Test
     void theLastAdministratorIsDeletedOnlyWithForce() {
         assertThat(attempt("user delete admin").output()).contains("only administrator", "--force");
         assertThat(run("user delete admin --force --dry-run")).contains("would be deleted");

@@ -350,6 +350,37 @@ class UnreadRecordsTest {
         assertThat(losses()).containsExactly("Group stopped lost 100 uncommitted records of brief");
     }
 
+    @Test
+    @Order(11)
+    void deadLettersAreAProblemUntilTheyAreRedrivenOrDismissed() throws Exception {
+        create("jobs", Map.of());
+        post("/topics/jobs/records", "1");
+        // The second queue's letter follows the first one's in their shared dead-letter topic.
+        for (String group : List.of("ok-redriven", "printers")) {
+            String queue = "/topics/jobs/queues/" + group;
+            JsonNode receipt =
+                    post(queue + "/receive?limit=1&wait=30s", "").at("/records/0/receipt");
+            post(queue + "/reject", "{\"receipts\":[" + receipt + "]}");
+            soon().until(() -> get(queue).contains("\"dead_lettered\":1"));
+            if (group.equals("ok-redriven")) {
+                assertThat(post(queue + "/redrive", "").path("redriven").asInt()).isOne();
+            }
+        }
+
+        soon().untilAsserted(() ->
+                assertThat(lettersOfJobs())
+                        .containsExactly("Queue printers has dead letters of jobs"));
+
+        post("/topics/jobs/queues/printers/dismiss", "");
+        soon().untilAsserted(() -> assertThat(lettersOfJobs()).isEmpty());
+    }
+
+    private static Stream<String> lettersOfJobs() throws Exception {
+        return problems("dead_letters_waiting")
+                .filter(each -> each.path("topic").asString().equals("jobs"))
+                .map(each -> each.path("what").asString());
+    }
+
     private static ConditionFactory soon() {
         return Awaitility.await().pollInSameThread().atMost(Duration.ofSeconds(60));
     }

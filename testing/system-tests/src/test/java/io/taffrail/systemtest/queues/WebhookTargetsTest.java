@@ -355,6 +355,9 @@ class WebhookTargetsTest {
         callWith(token, 201, "PUT " + target("paged", "a"), body);
         callWith(token, 400, "PUT " + target("paged", "a"), "{'url':'http://127.0.0.1:1/'}");
         callWith(token, 200, "GET " + hook("paged") + "/records/0/1", "");
+        // A retry affects the records of all keys.
+        callWith(token, 403, "POST " + hook("paged") + "/retry", "");
+        callWith(token, 403, "POST /topics/paged/queues/webhook:paged:w/retry", "");
         assertThat(callWith(token, 200, "GET " + hook("paged") + "/targets", "").get("targets"))
                 .hasSize(1);
         callWith(token, 404, "GET " + hook("paged") + "/records/0/0", "");

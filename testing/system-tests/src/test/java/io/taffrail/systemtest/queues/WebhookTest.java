@@ -22,6 +22,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -333,6 +334,53 @@ class WebhookTest {
 
         awaitField("outage", "/queue/accepted", 10);
         assertThat(get(hook("outage")).get("state").asString()).isEqualTo("active");
+    }
+
+    @Test
+    void aRetryEndsALongBackoff() {
+        topic("repaired", "a");
+        receiver.on("repaired", status(500));
+        create(
+                "repaired",
+                ",'configs':{'share.retry.backoff.ms':600000,'share.retry.backoff.max.ms':600000}");
+        eventually(() ->
+                assertThat(get(hook("repaired")).path("failing_record").has("next_attempt"))
+                        .isTrue());
+        JsonNode failing = get(hook("repaired")).get("failing_record");
+        assertThat(
+                        Duration.between(
+                                Instant.parse(failing.get("since").asString()),
+                                Instant.parse(failing.get("next_attempt").asString())))
+                .isBetween(Duration.ofMinutes(4), Duration.ofMinutes(16));
+
+        receiver.on("repaired", status(204));
+        call(204, "POST " + hook("repaired") + "/retry", "");
+
+        awaitField("repaired", "/queue/accepted", 1);
+        assertThat(values("repaired")).containsExactly("a", "a");
+        call(204, "POST " + queue("repaired") + "/retry", "");
+        call(404, "POST /topics/repaired/queues/missing/retry", "");
+        call(404, "POST /topics/repaired/webhooks/missing/retry", "");
+    }
+
+    @Test
+    void aRetryEndsTheSlowdownThatTheReceiverAskedFor() {
+        topic("slowed", "a");
+        receiver.on(
+                "slowed",
+                (request, exchange) -> {
+                    exchange.getResponseHeaders().add("Retry-After", "600");
+                    status(503).respond(request, exchange);
+                });
+        create("slowed", "");
+        awaitField("slowed", "/state", "probing");
+        produce("slowed", "b");
+
+        receiver.on("slowed", status(204));
+        call(204, "POST " + hook("slowed") + "/retry", "");
+
+        awaitField("slowed", "/queue/accepted", 2);
+        awaitField("slowed", "/state", "active");
     }
 
     @Test

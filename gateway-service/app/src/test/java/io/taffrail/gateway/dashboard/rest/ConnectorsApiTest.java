@@ -40,10 +40,16 @@ class ConnectorsApiTest {
 
     private static final String PLUGINS = "[{\"class\":\"a.SinkConnector\",\"type\":\"sink\"}]";
 
+    private static final String CONFIG =
+            """
+            {"name":"stored","connector.class":"Sink","topics":"t","connection.password":"s3cret","db.user":"declared"}
+            """;
+    private static final String DEFINITION = "[{\"name\":\"db.user\",\"type\":\"PASSWORD\"}]";
     private static final String SILENT = "/silent";
 
     private static final List<String> requests = new CopyOnWriteArrayList<>();
     private static final List<String> bodies = new CopyOnWriteArrayList<>();
+    private static final List<JsonNode> stored = new CopyOnWriteArrayList<>();
     private static HttpServer worker;
     private static String address;
     private static MemoryGateway gateway;
@@ -70,11 +76,20 @@ class ConnectorsApiTest {
                     if (!body.isEmpty()) {
                         bodies.add(
                                 request + " " + JsonMapper.shared().readTree(body).path("config"));
+                        if (request.startsWith("PUT /connectors/")) {
+                            stored.add(JsonMapper.shared().readTree(body));
+                        }
                         respondToDefinition(exchange, body);
                         return;
                     }
                     boolean isKnown = !request.contains("other");
-                    String known = request.endsWith("/connector-plugins") ? PLUGINS : CONNECTORS;
+                    String known =
+                            switch (request) {
+                                case "GET /connector-plugins" -> PLUGINS;
+                                case "GET /connector-plugins/Sink/config" -> DEFINITION;
+                                case "GET /connectors/stored/config" -> CONFIG;
+                                default -> CONNECTORS;
+                            };
                     byte[] response =
                             (isKnown ? known : "{\"message\":\"Unknown connector other\"}")
                                     .getBytes(StandardCharsets.UTF_8);
@@ -168,6 +183,10 @@ class ConnectorsApiTest {
                 .contains("\"status\":400", "topics: Must be set");
         assertThat(create("new", "{\"connector.class\":\"Snik\"}").body())
                 .contains("Snik is not installed. Use one of: a.SinkConnector.");
+        for (String name : List.of("b%2Fc%20d", "50%25", "..")) {
+            assertThat(create(name, valid).body())
+                    .contains("\"status\":400", "cannot manage a connector");
+        }
         assertThat(bodies).noneMatch(each -> each.startsWith("POST"));
         assertThat(create("orders", valid).body()).contains("\"status\":409", "already exists");
         assertThat(create("new", valid).statusCode()).isEqualTo(204);
@@ -177,11 +196,43 @@ class ConnectorsApiTest {
                         "POST /connectors {\"connector.class\":\"Sink\",\"name\":\"new\",\"topics\":\"t\"}");
     }
 
+    @Test
+    void secretsAreMaskedAndAMaskedValueIsKept() throws Exception {
+        String path = "/ui/v1/connectors/0/config?connector=stored";
+        String shown =
+                JsonMapper.shared().readTree(send("GET", path).body()).get("config").toString();
+        assertThat(shown)
+                .contains("\"topics\":\"t\"", "\"connection.password\":\"(hidden)\"")
+                .doesNotContain("s3cret", "declared");
+        String edited = shown.replace("\"t\"", "\"u\"");
+
+        assertThat(define("PUT", path + "&dry_run=true", edited).body())
+                .contains("This changes topics,")
+                .doesNotContain("s3cret", "declared");
+        assertThat(define("PUT", path, edited.replace("db.user", "db.name")).body())
+                .contains("\"status\":400", "db.name contains (hidden)");
+        assertThat(define("PUT", path, "{\"connector.class\":\"Sink\"}").body())
+                .contains("\"status\":400", "topics: Must be set");
+        assertThat(define("PUT", path.replace("stored", "other"), edited).statusCode())
+                .isEqualTo(404);
+        assertThat(requests).noneMatch(each -> each.startsWith("PUT /connectors/stored"));
+
+        assertThat(define("PUT", path, edited).statusCode()).isEqualTo(204);
+
+        assertThat(stored)
+                .containsExactly(JsonMapper.shared().readTree(CONFIG.replace("\"t\"", "\"u\"")));
+    }
+
     private static HttpResponse<String> create(String name, String config) throws Exception {
+        return define("POST", "/ui/v1/connectors?connector=" + name, config);
+    }
+
+    private static HttpResponse<String> define(String method, String path, String config)
+            throws Exception {
         var request =
-                HttpRequest.newBuilder(gateway.uri("/ui/v1/connectors?connector=" + name))
+                HttpRequest.newBuilder(gateway.uri(path))
                         .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString("{\"config\":" + config + "}"))
+                        .method(method, BodyPublishers.ofString("{\"config\":" + config + "}"))
                         .build();
         return client.send(request, BodyHandlers.ofString());
     }
