@@ -149,7 +149,10 @@ final class UserCommand {
         }
         String path = "users/" + GatewayClient.encoded(user) + (isForced ? "?force=true" : "");
         try {
-            gateway.get().send(planned, "DELETE", path, null);
+            gateway.get()
+                    .send(planned, "DELETE", path, null)
+                    .path("effects")
+                    .forEach(each -> System.err.println(Output.text(each.path("text"))));
         } catch (CommandFailure e) {
             throw new CommandFailure(
                     String.valueOf(e.getMessage()).replace("force=true", "--force"));

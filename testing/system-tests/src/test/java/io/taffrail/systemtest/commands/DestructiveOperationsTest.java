@@ -344,9 +344,10 @@ class DestructiveOperationsTest {
             case "stray" -> {
                 return Boolean.toString(Files.exists(Path.of(strayLog)));
             }
-            case "quota" -> {
+            case "quota", "member" -> {
+                String list = state.equals("quota") ? "quotas" : "user-groups";
                 return Boolean.toString(
-                        node.call("GET", "quotas", "").toString().contains('"' + name + '"'));
+                        node.call("GET", list, "").toString().contains('"' + name + '"'));
             }
             case "login" -> {
                 return Integer.toString(node.send(name, "GET", "/v3/clusters", "").statusCode());
