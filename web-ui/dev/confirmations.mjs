@@ -11,6 +11,7 @@
 //   isCached  true if all targets share one query, whose earlier result the page would show first
 import { spawn } from "node:child_process";
 import { createServer } from "node:http";
+import { json } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { chooseFromMenu } from "./menu.mjs";
 
@@ -23,22 +24,27 @@ export async function until(what, isSo) {
   throw new Error(`timed out waiting for ${what}`);
 }
 
-/** A Kafka Connect worker with the connectors in the map, each with its state. */
+/** A Kafka Connect worker with the connectors in the map, each with its state and settings. */
 function connectWorker(port, connectors) {
-  return createServer((request, response) => {
-    const [, , name, action] = new URL(request.url, "http://localhost").pathname.split("/");
+  return createServer(async (request, response) => {
+    const [, kind, name, action] = new URL(request.url, "http://localhost").pathname.split("/");
     const reply = (status, body) =>
       response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
-    const about = ([each, state]) => [
+    const about = ([each, { state, config }]) => [
       each,
       {
         status: { name: each, type: "sink", connector: { state, worker_id: "w" }, tasks: [] },
-        info: { name: each, type: "sink", config: { "connector.class": "Sink" }, tasks: [] },
+        info: { name: each, type: "sink", config, tasks: [] },
       },
     ];
+    if (kind === "connector-plugins") return reply(200, name === undefined ? [{ class: "Sink", type: "sink" }] : []);
     if (name === undefined) return reply(200, Object.fromEntries([...connectors].map(about)));
     if (!connectors.has(name)) return reply(404, { error_code: 404, message: `Connector ${name} not found` });
-    if (action === "pause") connectors.set(name, "PAUSED");
+    const connector = connectors.get(name);
+    if (action === "config" && request.method === "PUT") connector.config = await json(request);
+    if (action === "config") return reply(200, connector.config);
+    if (action === "pause") connector.state = "PAUSED";
+    if (request.method === "DELETE") connectors.delete(name);
     return reply(202, {});
   })
     .listen(port, "127.0.0.1")
@@ -267,6 +273,17 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
   const unbalanced = (name) => createOn(name, [one, other]).then(() => moved(name, [other, one]));
   const drain = (method) => api(method, `${CLUSTER}/brokers/${other}/drain`);
 
+  const ofConnector = {
+    create: (name) =>
+      connectors.set(name, { state: "RUNNING", config: { "connector.class": "Sink", name, topics: "first" } }) &&
+      until("the connector", async () => JSON.stringify(await read("/ui/v1/connectors")).includes(name)),
+    path: (name) => `/connectors?cluster=0&connector=${name}`,
+    state: (name) => connectors.get(name),
+    change: (name) => (connectors.get(name).config.topics = "other"),
+    remove: (name) => connectors.delete(name),
+    isCached: true,
+  };
+
   const ofTableKey = {
     create: (name) =>
       createTopic(name, { configs: [{ name: "cleanup.policy", value: "compact" }] }).then(() =>
@@ -434,6 +451,11 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
       open: (name) => press("Create endpoint").then(() => fill({ Topic: name, Name: name })),
     },
     "Change secret": { ...ofInbound, open: () => press("Change secret") },
+    "Change endpoint": {
+      ...ofInbound,
+      open: () => press("Change").then(() => fill({ Settings: "rate_max=7" })),
+      remove: (name) => api("DELETE", inbound(name)),
+    },
     "Delete endpoint": { ...ofInbound, open: () => press("Delete endpoint") },
     "Pause queue": {
       ...ofQueue,
@@ -446,6 +468,12 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
       open: () => press("Change").then(() => fill({ "Rate limit": "5" })),
       state: (name) => read(queue(name), (each) => each.rate_limit),
       change: (name) => api("PUT", queue(name), { rate_limit: 7 }),
+    },
+    "Delete queue": {
+      ...ofQueue,
+      open: () => chooseFromMenu(page, "Actions", "Delete queue"),
+      state: (name) => read(queue(name), ({ group }) => group),
+      remove: (name) => api("DELETE", queue(name)),
     },
     "Replay queue": {
       ...ofQueue,
@@ -565,7 +593,10 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
     "Set quota": {
       ...ofQuota,
       open: (name) =>
-        press("Set quota")
+        page
+          .getByRole("button", { name: "Set quota" })
+          .last()
+          .click()
           .then(() => dialog.getByLabel(/^User/).fill(name))
           .then(() => dialog.getByLabel(/^Limit/).fill("3000")),
     },
@@ -582,15 +613,12 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
       change: (name) => abortHanging(hangingProducers.get(name)).then(() => hang(hangingProducers.get(name), 1)),
       remove: (name) => abortHanging(hangingProducers.get(name)),
     },
-    "Pause connector": {
-      create: (name) =>
-        connectors.set(name, "RUNNING") &&
-        until("the connector", async () => JSON.stringify(await read("/ui/v1/connectors")).includes(name)),
-      path: (name) => `/connectors?cluster=0&connector=${name}`,
-      open: () => press("Pause"),
-      state: (name) => connectors.get(name),
-      remove: (name) => connectors.delete(name),
+    "Pause connector": { ...ofConnector, open: () => press("Pause") },
+    "Change connector": {
+      ...ofConnector,
+      open: () => press("Change").then(() => fill({ Settings: "connector.class=Sink\ntopics=typed" })),
     },
+    "Delete connector": { ...ofConnector, open: () => press("Delete") },
     "Broker setting": {
       create: () => setting(`${CLUSTER}/broker-`, "num.partitions", "3"),
       path: () => "/settings?q=num.partitions",

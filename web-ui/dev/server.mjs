@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { WebSocketServer } from "ws";
 import { liveServer } from "./mock/live.mjs";
 import { answer, encoded, record } from "./mock/publicApi.mjs";
-import { changeConnector, connectors, plugins } from "./mock/connectors.mjs";
+import { changeConnector, connectorConfig, connectors, plugins } from "./mock/connectors.mjs";
 import { drill } from "./mock/drill.mjs";
 import { follow } from "./mock/journey.mjs";
 import { plan } from "./mock/plans.mjs";
@@ -64,7 +64,8 @@ const own = {
   groups: (query, name) => (name ? views.groupView(name) : views.groups(query)),
   mirror: (query) => views.mirror(query),
   transactions: () => views.transactions(),
-  connectors: (_query, _cluster, leaf) => (leaf === "plugins" ? plugins() : connectors()),
+  connectors: (query, _cluster, leaf) =>
+    leaf === "plugins" ? plugins() : leaf === "config" ? connectorConfig(query.connector) : connectors(),
   events: (query) => views.events(query),
   series: (query) => views.series(query),
 };

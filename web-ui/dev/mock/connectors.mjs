@@ -52,11 +52,21 @@ export const connectors = () => ({
 
 export const plugins = () => ({ plugins: known.map(({ plugin, type }) => ({ name: plugin, type })) });
 
+export const connectorConfig = (name) => ({
+  config: {
+    "connector.class": known.find((each) => each.name === name)?.plugin,
+    name,
+    password: "(hidden)",
+    topics: "orders",
+  },
+});
+
 const AFTER = { PAUSE: "PAUSED", RESUME: "RUNNING", RESTART: "RUNNING", RESTART_FAILED: "RUNNING" };
 
 export function changeConnector(_cluster, query) {
   const changed = known.find(({ name }) => name === query.get("connector"));
   if (changed === undefined) return;
+  if (query.get("change") === "DELETE") return void known.splice(known.indexOf(changed), 1);
   const state = AFTER[query.get("change")];
   changed.state = state;
   for (const each of changed.tasks) Object.assign(each, { state, trace: null });

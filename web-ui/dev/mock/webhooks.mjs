@@ -19,7 +19,16 @@ const webhook = (name, state, problem, ready) => ({
   gateway: 1000,
   state,
   problem,
-  queue: { ready, in_flight: 1, delayed: 0, blocked: 0, accepted: 48_210, dead_lettered: 2 },
+  queue: {
+    ready,
+    in_flight: 1,
+    delayed: 0,
+    blocked: 0,
+    accepted: 48_210,
+    dead_lettered: 2,
+    dead_letters_waiting: 0,
+    paused: false,
+  },
 });
 
 const attempt = (name, offset) => ({
@@ -73,17 +82,18 @@ export function webhooks([name, operation, ...rest], query) {
   if (operation === "test") return attempt(name, null);
   if (operation === "attempts")
     return { attempts: Array.from({ length: 12 }, (_, age) => attempt(name, 48_210 - age)) };
-  return {
-    webhooks: [
-      webhook("billing", "active", null, 0),
-      webhook("shipping", "probing", "the endpoint returned status 503 (all requests are slowed down)", 1_204),
-      {
-        ...webhook("customers", "active", null, 0),
-        url: null,
-        targets: true,
-        header_names: [],
-        target_counts: { total: TARGETS.length, failing: countOf("failing"), disabled: countOf("disabled") },
-      },
-    ],
-  };
+  const all = [
+    webhook("billing", "active", null, 0),
+    webhook("shipping", "probing", "the endpoint returned status 503 (all requests are slowed down)", 1_204),
+    {
+      ...webhook("customers", "active", null, 0),
+      url: null,
+      targets: true,
+      header_names: [],
+      target_counts: { total: TARGETS.length, failing: countOf("failing"), disabled: countOf("disabled") },
+    },
+  ];
+  return name === undefined
+    ? { webhooks: all }
+    : { ...(all.find((each) => each.name === name) ?? all[0]), secret: SECRET };
 }

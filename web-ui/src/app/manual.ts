@@ -50,6 +50,7 @@ export const BY_PROBLEM: Sections = [
   [/^connect/, "guides/kafka-connect.html"],
   [/^inbound_/, "guides/receive-webhooks.html#find-out-why-a-delivery-failed"],
   [/^webhook_/, "guides/webhooks.html#handle-failures"],
+  [/^dead_letters_/, "guides/queues.html#handle-dead-letters"],
   [/^upload_/, "guides/uploads.html#read-results-while-sending"],
   [/^lines_/, "guides/uploads.html"],
   [/^schedule_/, "guides/delayed-delivery.html#monitor"],

@@ -18,7 +18,7 @@ import { CreateConnector } from "./CreateConnector";
 const route = getRouteApi("/connectors");
 
 const COLUMNS: Column<Connector>[] = [
-  { key: "name", title: "Connector", width: "minmax(180px, 1.4fr)", cell: (row) => <b>{row.name}</b> },
+  { key: "name", title: "Connector", width: "minmax(180px, 1.4fr)", wraps: true, cell: (row) => <b>{row.name}</b> },
   { key: "type", title: "Type", width: "70px", cell: (row) => row.type },
   {
     key: "state",

@@ -9,6 +9,7 @@ import { type Column, type Sort, Table } from "../../design/Table";
 import { compareLong, grouped, plural } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import { sinceWords } from "../overview/ProblemList";
+import styles from "./Groups.module.css";
 import { isMirrored } from "./groupState";
 
 const VIRTUAL_FROM = 40;
@@ -72,8 +73,9 @@ export function GroupPositions({
             ...(row.committed == null ? {} : { from: `${row.topic}:${row.partition}=${row.committed}` }),
           }}
           title="Show the records at this offset"
+          className={styles.partition}
         >
-          {row.topic}-{row.partition}
+          <span>{row.topic}</span>-{row.partition}
         </Link>
       ),
     },

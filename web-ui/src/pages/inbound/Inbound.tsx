@@ -27,8 +27,9 @@ const COLUMNS: Column<InboundEndpoint>[] = [
   {
     key: "name",
     title: "Endpoint",
-    width: "minmax(140px, 1fr)",
+    width: "minmax(180px, 2fr)",
     narrowWidth: "112px",
+    wraps: true,
     cell: (row) => <b>{row.name}</b>,
   },
   { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", narrowWidth: "112px", cell: (row) => row.topic },
@@ -44,16 +45,19 @@ const COLUMNS: Column<InboundEndpoint>[] = [
     key: "activity",
     title: "Activity",
     hint: "requests since the gateways started",
-    width: "minmax(280px, 3fr)",
+    width: "minmax(240px, 3fr)",
     cell: (row) =>
       row.problem === null ? <Activity endpoint={row} /> : <span title={row.problem}>{row.problem}</span>,
   },
 ];
 
 function State({ endpoint }: { endpoint: InboundEndpoint }) {
-  const latest = useResults(endpoint, ACTIVITY_MS).data?.results[0];
+  const found = useResults(endpoint, ACTIVITY_MS);
+  const latest = found.data?.results[0];
   if (endpoint.paused) return <Status signal="off">paused</Status>;
   if (endpoint.state !== "active") return <Status signal="bad">{endpoint.state}</Status>;
+  if (failureOf(found) !== null) return <Status signal="off">unknown</Status>;
+  if (found.data === undefined) return <span className="soft">…</span>;
   return latest !== undefined && latest.status >= 300 ? (
     <Status signal="warn">last failed</Status>
   ) : (

@@ -14,8 +14,10 @@ const CLUSTER = "local";
 function KeepingDialog({ keeping: { topic, group, setting }, onClose }: { keeping: Keeping; onClose: () => void }) {
   const found = useQuery({ queryKey: ["kept", topic], queryFn: () => settingsOf(CLUSTER, topic), gcTime: 0 });
   const stored = found.data?.find(({ name }) => name === GROUPS)?.value ?? "";
+  // The warning outlasts the change by some seconds, so the group can be there already.
+  const groups = new Set([...stored.split(",").map((each) => each.trim()), group]);
   const values = {
-    ...(group !== null && { [GROUPS]: stored === "" ? group : `${stored},${group}` }),
+    ...(group !== null && { [GROUPS]: [...groups].filter((each) => each !== "").join(",") }),
     ...(setting !== null && { [setting]: "-1" }),
   };
   return (

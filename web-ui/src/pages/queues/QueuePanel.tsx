@@ -15,6 +15,7 @@ import { taffrail } from "../../format/shell";
 import { ChangeQueue } from "./ChangeQueue";
 import { COUNT_COLUMNS, DEAD_LETTERED } from "./countColumns";
 import { QueueProblems } from "./QueueProblems";
+import styles from "./Queues.module.css";
 import { isDiscarding } from "./queueState";
 import { SelectionFacts } from "./SelectionFacts";
 import { useQueueActions } from "./useQueueActions";
@@ -82,32 +83,34 @@ export function QueuePanel({ queue }: { queue: Queue }) {
           </>
         }
       >
-        <QueueProblems queue={queue} />
-        {shared.dialogs}
-        {summary !== null && <Notice>{summary}</Notice>}
-        {isDiscarding(found.data) && (
-          <Notice>
-            This queue has discarded records that failed. To keep them, set{" "}
-            <code>errors.deadletterqueue.topic.name</code> for its group.
-          </Notice>
-        )}
-        <Facts>
-          <SelectionFacts of={found.data} />
-          <Fact name="Dead-letter topic">
-            {deadLetterTopic === undefined && "no permission to read the settings"}
-            {deadLetterTopic === "" && "none: failed records are discarded"}
-            {deadLetterTopic ? (
-              <Link to="/topics/$topic/records" params={{ topic: deadLetterTopic }}>
-                {deadLetterTopic}
-              </Link>
-            ) : null}
-          </Fact>
-          <Fact name="Being written to it">{grouped(dead_lettering)}</Fact>
-          <Fact name="Discarded">{grouped(discarded)}</Fact>
-          <Fact name="Lost" title="Records that were deleted before they were finished">
-            {grouped(lost_offsets)}
-          </Fact>
-        </Facts>
+        <div className={styles.details}>
+          <QueueProblems queue={queue} />
+          {shared.dialogs}
+          {summary !== null && <Notice>{summary}</Notice>}
+          {isDiscarding(found.data) && (
+            <Notice>
+              This queue has discarded records that failed. To keep them, set{" "}
+              <code>errors.deadletterqueue.topic.name</code> for its group.
+            </Notice>
+          )}
+          <Facts>
+            <SelectionFacts of={found.data} />
+            <Fact name="Dead-letter topic">
+              {deadLetterTopic === undefined && "no permission to read the settings"}
+              {deadLetterTopic === "" && "none: failed records are discarded"}
+              {deadLetterTopic ? (
+                <Link to="/topics/$topic/records" params={{ topic: deadLetterTopic }}>
+                  {deadLetterTopic}
+                </Link>
+              ) : null}
+            </Fact>
+            <Fact name="Being written to it">{grouped(dead_lettering)}</Fact>
+            <Fact name="Discarded">{grouped(discarded)}</Fact>
+            <Fact name="Lost" title="Records that were deleted before they were finished">
+              {grouped(lost_offsets)}
+            </Fact>
+          </Facts>
+        </div>
       </Panel>
       <Panel flush>
         <Table

@@ -27,6 +27,7 @@ const COLUMNS: Column<Row>[] = [
     title: "Group",
     width: "minmax(136px, 2fr)",
     narrowWidth: "92px",
+    wraps: true,
     cell: (row) => <b title={row.group}>{row.group}</b>,
   },
   { key: "topic", title: "Topic", width: "minmax(110px, 1fr)", cell: (row) => row.topic },

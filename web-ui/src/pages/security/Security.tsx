@@ -31,6 +31,7 @@ const COLUMNS: Column<Person>[] = [
     key: "name",
     title: "User",
     width: "minmax(150px, 1.4fr)",
+    wraps: true,
     cell: (person) => <b>{person.name === "*" ? "all users (*)" : person.name}</b>,
   },
   {

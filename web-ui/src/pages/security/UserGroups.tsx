@@ -13,7 +13,7 @@ import { NameField } from "./NameField";
 import { ConfirmRemoval, removalColumn } from "./Removal";
 
 const COLUMNS: Column<Group>[] = [
-  { key: "name", title: "Group", width: "minmax(150px, 1.4fr)", cell: (group) => <b>{group.name}</b> },
+  { key: "name", title: "Group", width: "minmax(150px, 1.4fr)", wraps: true, cell: (group) => <b>{group.name}</b> },
   { key: "members", title: "Members", width: "80px", numeric: true, cell: (group) => group.members.length },
   { key: "acls", title: "ACLs", width: "64px", numeric: true, cell: (group) => group.acls.length },
 ];

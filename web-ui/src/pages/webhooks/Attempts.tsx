@@ -12,6 +12,7 @@ const COLUMNS: Column<Attempt>[] = [
     key: "time",
     title: "Time",
     width: "120px",
+    narrowWidth: "100px",
     cell: (row) => <span title={dateTime(Date.parse(row.time))}>{clockMs(Date.parse(row.time))}</span>,
   },
   { key: "partition", title: "Partition", width: "80px", numeric: true, cell: (row) => row.partition },
@@ -20,6 +21,7 @@ const COLUMNS: Column<Attempt>[] = [
     key: "outcome",
     title: "Outcome",
     width: "130px",
+    narrowWidth: "110px",
     cell: (row) => <Status signal={attemptSignal(row)}>{row.outcome}</Status>,
   },
   { key: "duration", title: "Duration", width: "90px", numeric: true, cell: (row) => milliseconds(row.duration_ms) },
@@ -27,6 +29,7 @@ const COLUMNS: Column<Attempt>[] = [
     key: "result",
     title: "Response",
     width: "minmax(240px, 1fr)",
+    narrowWidth: "240px",
     cell: (row) => <span title={resultOf(row)}>{resultOf(row)}</span>,
   },
 ];

@@ -25,8 +25,9 @@ const COLUMNS: Column<Row>[] = [
   {
     key: "name",
     title: "Webhook",
-    width: "minmax(110px, 1fr)",
+    width: "minmax(150px, 2fr)",
     narrowWidth: "112px",
+    wraps: true,
     cell: (row) => <b>{row.name}</b>,
   },
   { key: "topic", title: "Topic", width: "minmax(110px, 1fr)", cell: (row) => row.topic },
@@ -57,7 +58,7 @@ const COLUMNS: Column<Row>[] = [
   {
     key: "url",
     title: "Sends to",
-    width: "minmax(220px, 3fr)",
+    width: "minmax(180px, 2fr)",
     cell: (row) => (
       <span className="soft" title={row.url ?? targetCounts(row)}>
         {row.url ?? targetCounts(row)}
