@@ -613,7 +613,7 @@ export async function confirmations({ page, url, kafka, hanging, late, connectPo
       change: (name) => abortHanging(hangingProducers.get(name)).then(() => hang(hangingProducers.get(name), 1)),
       remove: (name) => abortHanging(hangingProducers.get(name)),
     },
-    "Pause connector": { ...ofConnector, open: () => press("Pause") },
+    "Pause connector": { ...ofConnector, open: () => press("Pause"), change: undefined },
     "Change connector": {
       ...ofConnector,
       open: () => press("Change").then(() => fill({ Settings: "connector.class=Sink\ntopics=typed" })),

@@ -69,6 +69,10 @@ class DiagnosesPageTest {
                 }
             }
 
+            // A browser test has its checks in a script.
+            for (String script : find("\"dev\", \"(\\w+\\.mjs)\"", source.toString())) {
+                source.append(Files.readString(ROOT.resolve("web-ui/dev").resolve(script)));
+            }
             assertThat(
                             Stream.concat(
                                     row.sentences.stream(),
