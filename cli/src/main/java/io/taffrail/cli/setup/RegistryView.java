@@ -84,6 +84,12 @@ final class RegistryView {
                 .orElseGet(MissingNode::getInstance);
     }
 
+    /** The full name of the subject that this one stands for, or null if it is no alias. */
+    @Nullable String aliasOf(String subject) throws InterruptedException {
+        String alias = config(subject).path("alias").asString("");
+        return alias.isEmpty() ? null : new SchemaReference("", alias, 1).subjectFrom(subject);
+    }
+
     static @Nullable String ownLevel(JsonNode config) {
         return config.path(LEVEL).stringValue(null);
     }

@@ -31,7 +31,8 @@ final class Schemas implements Kind {
 
     private static void prune(Planning planning) throws InterruptedException {
         Api api = planning.api();
-        Map<String, List<JsonNode>> remaining = new RegistryView(api).subjects();
+        var registry = new RegistryView(api);
+        Map<String, List<JsonNode>> remaining = registry.subjects();
         Set<String> needed = new HashSet<>();
         for (Entry entry : planning.entries(Section.SCHEMAS)) {
             needed.add(entry.text("subject"));
@@ -40,15 +41,21 @@ final class Schemas implements Kind {
                     .forEach(each -> needed.add(RegistryView.target(entry.text("subject"), each)));
         }
         // A topic that is kept although the file does not name it also keeps its schemas.
+        List<String> topics = api.get("/topics").valueStream().map(JsonNode::asString).toList();
         Set<String> keptTopics =
-                api.get("/topics")
-                        .valueStream()
-                        .map(JsonNode::asString)
+                topics.stream()
                         .filter(topic -> !planning.names(Section.TOPICS, topic))
                         .collect(Collectors.toSet());
         remaining.keySet().stream()
                 .filter(subject -> keptTopics.contains(topicOf(subject)))
                 .forEach(needed::add);
+        List<String> candidates =
+                remaining.keySet().stream()
+                        .filter(each -> planning.pruned().match(each) && !needed.contains(each))
+                        .toList();
+        if (!candidates.isEmpty()) {
+            needed.addAll(withAliases(registry, candidates, topics));
+        }
         // Each round deletes those that no remaining schema refers to.
         for (boolean isFirst = true; ; isFirst = false) {
             Set<String> referenced = referenced(remaining);
@@ -74,6 +81,24 @@ final class Schemas implements Kind {
                         () -> api.find("DELETE", path, null));
             }
         }
+    }
+
+    /**
+     * The aliases among these subjects and those of the topics, and what they stand for. A deletion
+     * follows an alias, and the registry cannot list them.
+     */
+    private static Set<String> withAliases(
+            RegistryView registry, List<String> candidates, List<String> topics)
+            throws InterruptedException {
+        Set<String> subjects = new HashSet<>(candidates);
+        topics.forEach(topic -> subjects.addAll(List.of(topic + "-key", topic + "-value")));
+        Set<String> found = new HashSet<>();
+        for (String subject : subjects) {
+            if (registry.aliasOf(subject) instanceof String target) {
+                found.addAll(List.of(subject, target));
+            }
+        }
+        return found;
     }
 
     /** Of TOPIC-key, TOPIC-value or TOPIC-RECORD, in any context; otherwise empty. */

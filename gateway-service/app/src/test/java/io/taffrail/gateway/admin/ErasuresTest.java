@@ -149,17 +149,27 @@ class ErasuresTest {
         gateway.addSchema("widened-key", "\"double\"");
         write("widened", avroKey(first, 14), "seven");
         write("widened", avroKey(first, 16), "eight");
-        // 2^60 + 1, which a double rounds.
-        write(
-                "widened",
-                avroKey(first, 0x82, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x20),
-                "large");
 
-        assertThat(post("", "{'keys':['1152921504606846976'],'topic_names':['widened']}").body())
-                .contains("is ambiguous");
+        write("widened", avroKey(first, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x20), "2^53");
+        write("widened", avroKey(first, 0x82, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x20), "2^53+1");
+        erase("{'keys':['9007199254740993'],'topic_names':['widened']}");
         erase("{'keys':['7.0'],'topic_names':['widened']}");
 
-        assertThat(values("widened")).containsExactly("eight", "large");
+        assertThat(values("widened")).containsExactly("eight", "2^53");
+    }
+
+    @Test
+    void theSpellingOfAKeyWithASchemaDoesNotMatter() throws Exception {
+        gateway.cluster().addTopic("spelled", 1);
+        String schema =
+                "{'type':'record','name':'K','fields':[{'name':'a','type':'int'},{'name':'b','type':'int'}]}";
+        int id = gateway.addSchema("spelled-id", schema.replace('\'', '"'));
+        write("spelled", avroKey(id, 2, 4), "1 and 2");
+        write("spelled", avroKey(id, 4, 2), "2 and 1");
+
+        erase("{'keys':['{ \\'b\\': 2, \\'a\\': 1 }'],'topic_names':['spelled']}");
+
+        assertThat(values("spelled")).containsExactly("2 and 1");
     }
 
     private static String avroKey(int schemaId, int... payload) {

@@ -115,6 +115,11 @@ public final class KeyVersions {
         return Stream.concat(Stream.of(key), versions.guesses(key));
     }
 
+    /** The {@link #forms} without those that round the key to another. */
+    public List<byte[]> exactForms(byte[] given) {
+        return ids.isEmpty() ? List.of() : versions.exactForms(given);
+    }
+
     /** The encodings that a key in a path may have, starting with the one for a new record. */
     public List<byte[]> forms(byte[] given) {
         return ids.isEmpty() ? new ArrayList<>() : versions.forms(given);

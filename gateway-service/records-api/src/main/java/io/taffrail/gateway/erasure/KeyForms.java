@@ -23,6 +23,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The bytes that the keys of an erasure have in one topic. It recognizes what a read with {@code
@@ -30,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * can show.
  */
 final class KeyForms {
+    private static final ObjectReader EXACT =
+            JsonMapper.shared().reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
     private final ErasedKeys keys;
     private final String topic;
     private final DataDecoder decoder;
@@ -39,6 +47,10 @@ final class KeyForms {
     private final Map<ByteBuffer, List<Integer>> stored = new HashMap<>();
 
     private final Map<ByteBuffer, List<Integer>> identities = new HashMap<>();
+
+    /** The spaces and the order of fields do not matter in a key that has a schema. */
+    private final Map<JsonNode, List<Integer>> objects = new HashMap<>();
+
     private final Set<ByteBuffer> learned = new HashSet<>();
     private final BitSet ambiguous = new BitSet();
     private @Nullable String conflict;
@@ -54,11 +66,14 @@ final class KeyForms {
             for (byte[] form : keys.plainForms(i)) {
                 add(stored, ByteBuffer.wrap(form), i);
             }
-            for (byte[] form : versions.forms(text.getBytes(UTF_8))) {
+            for (byte[] form : versions.exactForms(text.getBytes(UTF_8))) {
                 add(stored, ByteBuffer.wrap(form), i);
                 if (versions.isIdentityComplete(ByteBuffer.wrap(form), null)) {
                     add(identities, versions.identity(ByteBuffer.wrap(form), null), i);
                 }
+            }
+            if (keys.isText() && parse(UTF_8.encode(text)) instanceof JsonNode object) {
+                objects.computeIfAbsent(object, _ -> new ArrayList<>(1)).add(i);
             }
             if (keys.format == DataFormat.AUTO) {
                 addNumbers(text, i);
@@ -75,6 +90,16 @@ final class KeyForms {
             } else {
                 add(stored, form, position);
             }
+        }
+    }
+
+    /** Null unless it is a JSON object or array. */
+    private static @Nullable JsonNode parse(ByteBuffer text) {
+        try {
+            JsonNode json = EXACT.readTree(UTF_8.decode(text.duplicate()).toString());
+            return json.isContainer() ? json : null;
+        } catch (JacksonException e) {
+            return null;
         }
     }
 
@@ -97,6 +122,9 @@ final class KeyForms {
         }
         if (decoder.text(key, record) instanceof ByteBuffer text && text != key) {
             found = stored.get(text);
+            if (found == null && !objects.isEmpty()) {
+                found = objects.get(parse(text));
+            }
         }
         if (found == null && !identities.isEmpty()) {
             found = identities.get(versions.identity(key, record));

@@ -4,12 +4,15 @@ import io.taffrail.schema.SchemaIdPrefix;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InputEncoder.Notation;
 import io.taffrail.schema.format.RecordCodec.Unions;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
@@ -70,23 +73,53 @@ public record KeySchemas(List<Version> versions) {
         if (converted == null || Arrays.equals(converted, latest.relabel(key))) {
             return true;
         }
-        List<String> kept = values(latest.decode(converted));
-        return values(writer.decode(key)).stream().allMatch(kept::remove);
+        List<String> kept = values(latest.decode(converted), _ -> true);
+        return values(writer.decode(key), _ -> true).stream().allMatch(kept::remove);
     }
 
-    private static List<String> values(byte @Nullable [] json) {
+    /**
+     * The {@link #forms} that have the key's numbers exactly. If all versions round them, the key
+     * can only have been stored that way.
+     */
+    public List<byte[]> exactForms(byte[] given) {
+        List<byte[]> forms = forms(given);
+        List<byte[]> exact = forms.stream().filter(form -> hasNumbers(form, given)).toList();
+        return exact.isEmpty() ? forms : exact;
+    }
+
+    private boolean hasNumbers(byte[] form, byte[] given) {
+        int id = SchemaIdPrefix.of(form, 0, form.length);
+        Version writer =
+                versions.stream().filter(each -> each.id() == id).findFirst().orElseThrow();
+        List<String> kept = values(writer.decode(form), _ -> true);
+        try {
+            return values(given, JsonToken::isNumeric).stream().allMatch(kept::remove);
+        } catch (JacksonException e) {
+            // Text without quotes has no numbers.
+            return true;
+        }
+    }
+
+    private static List<String> values(byte @Nullable [] json, Predicate<JsonToken> isWanted) {
         List<String> values = new ArrayList<>();
         try (JsonParser parser =
                 JsonMapper.shared().createParser(Objects.requireNonNullElse(json, new byte[0]))) {
             while (parser.nextToken() instanceof JsonToken token) {
-                if (token.isNumeric()) {
-                    values.add(parser.getDecimalValue().stripTrailingZeros().toString());
-                } else if (token.isScalarValue() && token != JsonToken.VALUE_NULL) {
-                    values.add(parser.getString());
+                if (token.isScalarValue() && isWanted.test(token)) {
+                    values.add(normalized(parser.getString()));
                 }
             }
         }
         return values;
+    }
+
+    /** Protobuf's JSON has 64-bit integers as strings. */
+    private static String normalized(String value) {
+        try {
+            return new BigDecimal(value).stripTrailingZeros().toString();
+        } catch (NumberFormatException e) {
+            return value;
+        }
     }
 
     private static byte @Nullable [] convert(Version writer, Version reader, byte[] key) {

@@ -240,6 +240,25 @@ class SetupTest {
     }
 
     @Test
+    void aPruneKeepsAliasesAndWhatTheyStandFor() {
+        apply(
+                """
+                topics: [{name: other-x}]
+                schemas:
+                  - {subject: aliased-own-value, schema: '"int"'}
+                  - {subject: aliased-shared-value, schema: '"int"'}
+                  - {subject: aliased-unused-value, schema: '"int"'}
+                  - {subject: other-z-value, schema: '"int"'}
+                """,
+                "");
+        node.send(ADMIN, "PUT", "/config/aliased-own-value", "{'alias':'other-z-value'}");
+        node.send(ADMIN, "PUT", "/config/other-x-value", "{'alias':'aliased-shared-value'}");
+
+        assertThat(apply("topics: []", "--prune aliased-"))
+                .contains("deleted schema aliased-unused-value", " 1 deleted");
+    }
+
+    @Test
     void onlyADryRunCanAssumeATopic() {
         assertThat(node.send(ADMIN, "PUT", "/topics/absent/queues/q?new_topic=true", "").body())
                 .contains("only to a dry run");
