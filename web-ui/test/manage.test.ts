@@ -113,7 +113,7 @@ describe("the settings of brokers", () => {
 
   it("have a default and overrides", () => {
     const { about } = rows[0]!;
-    expect(defaultOf(about)).toBe("1");
+    expect(defaultOf(about)).toMatchObject({ name: "z", value: "1" });
     expect(
       [overrideOf(about, "1"), overrideOf(about, undefined), overrideOf(rows[1]!.about, "1")].map(
         (value) => value !== null,
