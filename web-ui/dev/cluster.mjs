@@ -29,10 +29,7 @@ const PROMISES = {
     const page = await open("/", LAPTOP);
     const problem = /default.replication.factor is 7, but the cluster has 3 brokers/;
     await page.getByRole("listitem").filter({ hasText: problem }).getByRole("link", { name: "Settings" }).click();
-    await page
-      .getByRole("heading", { name: /Settings/ })
-      .first()
-      .waitFor();
+    await page.getByRole("heading", { name: "Broker settings" }).first().waitFor();
     await seen(main(page), problem);
     await shoot(page, "settings");
     await setDefault("default.replication.factor", "3");
@@ -68,11 +65,15 @@ const PROMISES = {
       replication_factor: 1,
       configs: [{ name: "min.insync.replicas", value: "1" }],
     });
-    await api("POST", `${V3}/rebalance`, { topics: ["growing"], replication_factor: 3, min_insync_replicas: 2 });
-    const history = async () => (await api("GET", "/ui/v1/events?q=growing")).events;
-    const raised = async () => (await history()).find((event) => /min.insync.replicas.*2/.test(event.text));
+    const [creation] = (await api("GET", "/ui/v1/events?q=growing&type=topic")).items;
+    const createdIndex = creation.index;
+    await api("POST", `${V3}/rebalance`, { replication_factor: 3, min_insync_replicas: 2 });
+    const history = async () => (await api("GET", "/ui/v1/events?limit=200")).items;
+    const raised = async () =>
+      (await history()).find((event) => event.index > createdIndex && /min.insync.replicas/.test(event.text));
     await until("the new minimum", async () => (await raised()) !== undefined);
-    const [{ principal }, creation] = [await raised(), (await history()).at(-1)];
+    await until("the end of the rebalance", async () => !(await api("GET", `${V3}/rebalance`)).is_in_progress);
+    const { principal } = await raised();
     check(principal === creation.principal, `the author is ${principal}`);
   },
 
@@ -80,6 +81,7 @@ const PROMISES = {
     await api("POST", `${V3}/topics`, {
       topic_name: "alone",
       replicas_assignments: [{ partition_id: 0, broker_ids: [3] }],
+      configs: [{ name: "min.insync.replicas", value: "1" }],
     });
     await api("PUT", `${V3}/brokers/3/configs/broker.drain`, { value: "true" });
     process.kill(Number(option("third")), "SIGKILL");

@@ -141,7 +141,8 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
     const isEntered = entered.current === request;
     if (isEntered && isChecking) return;
     entered.current = null;
-    if (isEntered && obstacle() === null && !isDanger && !hasLoss && apply === undefined) sending.run();
+    if (isEntered && obstacle() === null && !isDanger && (plan?.effects ?? []).length === 0 && apply === undefined)
+      sending.run();
   });
   const from = <T,>(given: FromPlan<P, T>): T =>
     typeof given === "function" ? (given as (plan: P | undefined) => T)(plan) : given;

@@ -14,7 +14,7 @@ class AuditCoverageTest {
     /** The controller records these as changes of the metadata. */
     private static final Pattern METADATA_ROUTES =
             Pattern.compile(
-                    "\\w+ /v3/clusters/[^/]+/(acls.*|users/.*|user-groups/.*|account/password|api-keys.*|quotas:alter|losses:dismiss|broker.*|leader-elections|rebalance|topics|topics/[^/]+|topics/.*/(configs.*|reassignment)|topic-definitions.*)");
+                    "\\w+ /v3/clusters/[^/]+/(acls.*|users/.*|user-groups/.*|account/password|api-keys.*|quotas:alter|losses:dismiss|erasures|broker.*|leader-elections|rebalance|topics|topics/[^/]+|topics/.*/(configs.*|reassignment)|topic-definitions.*)");
 
     /**
      * They write or read records, or change nothing. The controller records webhooks and the
