@@ -228,7 +228,7 @@ const JOBS = {
     await sees(page, /1\s322 records saved/);
 
     await page.goto(`${url}/ui/topics/${target}/records`);
-    await chooseFromMenu(page, "Actions", "Import JSON");
+    await chooseFromMenu(page, "Actions", "Import saved records");
     await dialog(page).getByRole("combobox", { name: "Partitions" }).selectOption("file");
     await choose(page, "source.jsonl", file);
     await sees(dialog(page).getByRole("alert"), /Record \d+: .*select Partition by key/s);

@@ -98,3 +98,13 @@ describe("a record that is produced again", () => {
     );
   });
 });
+
+it("puts the id of a scheduled record into its record object", () => {
+  const delay = new URLSearchParams({ deliver_after: "1h", deliver_id: "a" });
+  const { path, body } = requestOf("t", draft({ headers: [{ name: "h", value: text("v") }] }), delay);
+  expect(path).not.toContain("deliver");
+  expect(JSON.parse(body)).toMatchObject({ deliver_after: "1h", deliver_id: "a" });
+  expect(requestOf("t", draft({ value: text("v") }), delay).path).toBe(
+    "/topics/t/records?deliver_after=1h&deliver_id=a",
+  );
+});

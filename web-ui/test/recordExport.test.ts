@@ -160,6 +160,13 @@ describe("a file", () => {
     ).toEqual([1, 2]);
   });
 
+  it("marks JSON with spaces, so that it is not produced as text", () => {
+    const line = (text: string): unknown =>
+      JSON.parse(fileLines("jsonl", [record(0, 0, { value: { base64: btoa(text) } })], reader));
+    expect(line('{"id": 7}')).toMatchObject({ value: '{"id": 7}', value_format: "string" });
+    expect(line("hello")).not.toHaveProperty("value_format");
+  });
+
   it("has JSON from which the same bytes are produced again", () => {
     const json = (bytes: string | Uint8Array) =>
       jsonOfStored({ base64: Buffer.from(bytes as string).toString("base64") });

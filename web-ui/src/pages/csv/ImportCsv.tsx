@@ -122,7 +122,7 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
         {isExport && (
           <Notice>
             This file is a CSV export, so each record would contain the partition, offset and other columns as fields.
-            To restore records, use Save JSON and Import JSON.
+            To restore records, use Save JSON and Import saved records.
           </Notice>
         )}
         {retentionWarnings(topic).map((warning) => (

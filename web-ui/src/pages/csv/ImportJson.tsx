@@ -52,7 +52,7 @@ export function ImportJson({ topic, onClose }: { topic: Topic; onClose: () => vo
   const failure = failureOf(check);
   return (
     <ImportDialog
-      title={`Import JSON into ${topic.name}`}
+      title={`Import saved records into ${topic.name}`}
       topic={topic.name}
       onClose={onClose}
       checked={

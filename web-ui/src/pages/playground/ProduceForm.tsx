@@ -25,9 +25,6 @@ const SHOWN_CHARS_MAX = 4_000;
 
 const FIELD_NAMES = { deliver_after: "Deliver", deliver_at: "Deliver", deliver_id: "Id" };
 
-const withQuery = (request: ProduceRequest, query: string): ProduceRequest =>
-  query === "" ? request : { ...request, path: `${request.path}${request.path.includes("?") ? "&" : "?"}${query}` };
-
 interface ProduceFormProps {
   topic: string;
   draft: Draft;
@@ -72,7 +69,7 @@ export function ProduceForm({
         : parts.some((part) => faultOf(part) !== null) && "Correct the marked field.";
   const isReady = obstacle === false;
   const request = useMemo(
-    () => (isReady ? withQuery(requestOf(topic, draft), delay) : null),
+    () => (isReady ? requestOf(topic, draft, new URLSearchParams(delay)) : null),
     [isReady, topic, draft, delay],
   );
   const snippet = useMemo(

@@ -117,7 +117,11 @@ export const FITS_A_HEADER = /^[\x21-\x7e](?:[\x20-\x7e]*[\x21-\x7e])?$/;
 const PLAIN_CHARS_MAX = 100_000;
 
 /** Uses the short request form if it can express the record, and otherwise a JSON envelope. */
-export function requestOf(topic: string, { key, value, headers, partition }: Draft): ProduceRequest {
+export function requestOf(
+  topic: string,
+  { key, value, headers, partition }: Draft,
+  delay = new URLSearchParams(),
+): ProduceRequest {
   const path = `/topics/${encodeURIComponent(topic)}/records`;
   const place = partition.trim();
   const hasKey = key.kind !== "text" || key.text !== "";
@@ -128,8 +132,9 @@ export function requestOf(topic: string, { key, value, headers, partition }: Dra
     headers.length === 0 &&
     (!hasKey || (key.kind === "text" && FITS_A_HEADER.test(key.text)));
   if (isPlain) {
+    const query = String(new URLSearchParams([...(place === "" ? [] : [["partition", place]]), ...delay]));
     return {
-      path: place === "" ? path : `${path}?partition=${encodeURIComponent(place)}`,
+      path: query === "" ? path : `${path}?${query}`,
       headers: hasKey ? { "Kafka-Key": key.text } : {},
       body: value.text,
     };
@@ -143,6 +148,7 @@ export function requestOf(topic: string, { key, value, headers, partition }: Dra
       ? []
       : [`"headers":{${headers.map((header) => `${JSON.stringify(header.name)}:${jsonOf(header.value)}`).join(",")}}`]),
     ...(place === "" ? [] : [`"partition":${/^\d+$/.test(place) ? place : JSON.stringify(place)}`]),
+    ...[...delay].map(([name, text]) => `"${name}":${JSON.stringify(text)}`),
   ];
   return {
     path: `${path}?mode=record${schemaParameter("key", key)}${schemaParameter("value", value)}`,

@@ -35,6 +35,9 @@ function offsetsOf(
   return new Map(known.map(([id, { [which]: offset }]) => [Number(id), BigInt(offset!)]));
 }
 
+/** It changes when records are written after the list was read. */
+const total = (ends: Map<number, bigint>): bigint => [...ends.values()].reduce((sum, each) => sum + each, 0n);
+
 /** The newest records, or a page from the start position that the user has chosen. */
 export function RecordList({ list }: { list: ListProps }) {
   const topic = useTopic();
@@ -48,7 +51,8 @@ export function RecordList({ list }: { list: ListProps }) {
   const page = useQuery({
     queryKey: ["records", topic.name, search.from, search.to, at.partition],
     queryFn: async ({ signal }) => {
-      if (latest === null) return readRecords(topic.name, { ...query, limit: PAGE_RECORDS }, signal);
+      if (latest === null)
+        return { ...(await readRecords(topic.name, { ...query, limit: PAGE_RECORDS }, signal)), endTotal: total(ends) };
       const partitions =
         at.partition === undefined ? Array.from({ length: topic.partitions }, (_, id) => id) : [at.partition];
       // If the range ends before the log does, searching for more records could read the whole log.
@@ -62,7 +66,7 @@ export function RecordList({ list }: { list: ListProps }) {
         partitions,
         { starts, ends },
       );
-      return { records, next: "", searched: undefined };
+      return { records, next: "", searched: undefined, endTotal: total(ends) };
     },
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
@@ -96,7 +100,11 @@ export function RecordList({ list }: { list: ListProps }) {
             topic={topic.name}
             reader={list.reader}
             listed={latest === null ? records : inLogOrder(records)}
-            isWhole={latest === null ? !mayHaveMore : records.length < latest && search.to === undefined}
+            isWhole={
+              latest === null
+                ? !mayHaveMore
+                : records.length < latest && search.to === undefined && page.data.endTotal === total(ends)
+            }
             selection={
               latest !== null && search.to === undefined
                 ? `All records of the ${at.partition === undefined ? "topic" : "partition"}`

@@ -114,7 +114,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
               items={[
                 mayChange("WRITE") && { name: "Import CSV", onSelect: () => setDialog("csv") },
                 mayChange("WRITE") && {
-                  name: "Import JSON",
+                  name: "Import saved records",
                   hint: "Import a file from Save JSON",
                   onSelect: () => setDialog("json"),
                 },

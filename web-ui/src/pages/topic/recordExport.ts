@@ -120,12 +120,16 @@ function jsonLine({
 }: StoredRecord): string {
   const part = (name: string, bytes: StoredBytes | null, decoded: Decoded | null) =>
     decoded === null
-      ? `"${name}":${jsonOfStored(bytes)}`
+      ? plainPart(name, jsonOfStored(bytes))
       : `"${name}":${JSON.stringify(bytes)},"${name}_schema_id":${decoded.schemaId},"${name}_json":${inOneLine(decoded.json)}`;
   const place = `"topic":${JSON.stringify(topic)},"partition":${partition},"offset":${offset},"timestamp":${hasTime(timestamp) ? `"${timestamp}"` : "null"}`;
   const ordered = headerList === null ? "" : `,"header_list":${inOneLine(headerList.json)}`;
   return `{${place},${part("key", key, decodedKey)},${part("value", value, decodedValue)},"headers":${inOneLine(headers.json)}${ordered}}`;
 }
+
+/** Without the format, a string value that is also JSON would be produced as text, with a header. */
+const plainPart = (name: string, json: string): string =>
+  `"${name}":${json}${name === "value" && json.startsWith('"') && isJson(JSON.parse(json) as string) ? ',"value_format":"string"' : ""}`;
 
 const DOCUMENT_OR_NUMBER = /^(?:[[{]|-?\d|true$|false$)/;
 

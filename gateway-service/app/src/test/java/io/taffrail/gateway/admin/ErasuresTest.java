@@ -159,6 +159,22 @@ class ErasuresTest {
     }
 
     @Test
+    void aKeyThatTheOnlyVersionRoundsDoesNotStandForItsNeighbour() throws Exception {
+        gateway.cluster().addTopic("rounded", 1);
+        int earlier = gateway.addSchema("rounded-id", "\"long\"");
+        gateway.addSchema("rounded-key", "\"double\"");
+        write("rounded", avroKey(earlier, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x20), "2^53");
+        write(
+                "rounded",
+                avroKey(earlier, 0x82, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x20),
+                "2^53+1");
+
+        erase("{'keys':['9007199254740993'],'topic_names':['rounded']}");
+
+        assertThat(values("rounded")).containsExactly("2^53");
+    }
+
+    @Test
     void theSpellingOfAKeyWithASchemaDoesNotMatter() throws Exception {
         gateway.cluster().addTopic("spelled", 1);
         String schema =

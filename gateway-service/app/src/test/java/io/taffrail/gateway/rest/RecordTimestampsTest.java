@@ -1,11 +1,14 @@
 package io.taffrail.gateway.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.ws.SocketProbe;
 import io.taffrail.kernel.config.BackupConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -92,6 +95,26 @@ class RecordTimestampsTest {
             assertThat(socket.hear()).contains(remedy);
         }
         assertThat(endOffset()).isZero();
+    }
+
+    @Test
+    void theRetentionOfTheOnlyBrokerApplies() throws Exception {
+        try (MemoryGateway own = MemoryGateway.start(Map.of())) {
+            own.cluster().addTopic(topic, 1);
+            int broker = own.cluster().image().brokers().getFirst().id();
+            own.cluster()
+                    .alterConfigs(
+                            ConfigResource.broker(broker),
+                            List.of(new ConfigChange("log.retention.ms", "-1")))
+                    .join();
+
+            await().untilAsserted(() ->
+                    assertThat(
+                                    new HttpProbe(own)
+                                            .post(records + "?timestamp=" + OLD, "1")
+                                            .statusCode())
+                            .isEqualTo(201));
+        }
     }
 
     @Test

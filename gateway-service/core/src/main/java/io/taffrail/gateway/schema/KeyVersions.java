@@ -115,9 +115,9 @@ public final class KeyVersions {
         return Stream.concat(Stream.of(key), versions.guesses(key));
     }
 
-    /** The {@link #forms} without those that round the key to another. */
-    public List<byte[]> exactForms(byte[] given) {
-        return ids.isEmpty() ? List.of() : versions.exactForms(given);
+    /** Whether one of the key's {@link #forms} has rounded it to another key. */
+    public boolean rounds(byte[] given, byte[] form) {
+        return versions.rounds(given, form);
     }
 
     /** The encodings that a key in a path may have, starting with the one for a new record. */

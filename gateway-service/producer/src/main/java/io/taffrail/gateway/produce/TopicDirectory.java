@@ -24,6 +24,7 @@ import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -31,11 +32,13 @@ import io.taffrail.kernel.metadata.TopicNames;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.ScheduledRecord;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -261,6 +264,19 @@ public final class TopicDirectory {
         return current().configs();
     }
 
+    /** A broker can have its own default, and any broker can get a replica. */
+    private static long shortestRetentionMs(Settings now, String topic) {
+        List<NodeImage> brokers = now.image().brokers();
+        Stream<EffectiveConfigs> all =
+                brokers.isEmpty()
+                        ? Stream.of(now.configs())
+                        : brokers.stream().map(each -> now.configs().onBroker(each.id()));
+        return all.mapToLong(each -> each.topicLong(topic, TopicConfigs.RETENTION_MS))
+                .filter(ms -> ms >= 0)
+                .min()
+                .orElse(-1);
+    }
+
     private RecordConstraints rules(String topic) {
         Settings now = current();
         RecordConstraints known = now.ofTopics().get(topic);
@@ -286,7 +302,7 @@ public final class TopicDirectory {
                             now.configs()
                                             .topicList(topic, TopicConfigs.CLEANUP_POLICY)
                                             .contains("delete")
-                                    ? now.configs().topicLong(topic, TopicConfigs.RETENTION_MS)
+                                    ? shortestRetentionMs(now, topic)
                                     : -1,
                             now.configs().topicLong(topic, BackupConfigs.RETENTION_PAUSED_UNTIL_MS),
                             new SchemaRequirements(

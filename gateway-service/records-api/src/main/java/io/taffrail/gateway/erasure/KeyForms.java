@@ -51,6 +51,9 @@ final class KeyForms {
     /** The spaces and the order of fields do not matter in a key that has a schema. */
     private final Map<JsonNode, List<Integer>> objects = new HashMap<>();
 
+    /** A record with such a form may have been written with the key, or with the rounded one. */
+    private final Map<ByteBuffer, List<Integer>> rounded = new HashMap<>();
+
     private final Set<ByteBuffer> learned = new HashSet<>();
     private final BitSet ambiguous = new BitSet();
     private @Nullable String conflict;
@@ -66,7 +69,11 @@ final class KeyForms {
             for (byte[] form : keys.plainForms(i)) {
                 add(stored, ByteBuffer.wrap(form), i);
             }
-            for (byte[] form : versions.exactForms(text.getBytes(UTF_8))) {
+            for (byte[] form : versions.forms(text.getBytes(UTF_8))) {
+                if (versions.rounds(text.getBytes(UTF_8), form)) {
+                    add(rounded, ByteBuffer.wrap(form), i);
+                    continue;
+                }
                 add(stored, ByteBuffer.wrap(form), i);
                 if (versions.isIdentityComplete(ByteBuffer.wrap(form), null)) {
                     add(identities, versions.identity(ByteBuffer.wrap(form), null), i);
@@ -129,17 +136,13 @@ final class KeyForms {
         if (found == null && !identities.isEmpty()) {
             found = identities.get(versions.identity(key, record));
             if (found != null && !versions.isIdentityComplete(key, record)) {
-                conflict =
-                        "key number %d is ambiguous: topic %s has a key%s that differs from it only in values that the latest key schema drops or rounds. Name each key with the values that it was written with, or give its bytes with the key format base64"
-                                .formatted(
-                                        found.getFirst() + 1,
-                                        topic,
-                                        record == null ? "" : " at offset " + record.offset());
-                return List.of();
+                return conflict(found, record);
             }
         }
         if (found == null) {
-            return List.of();
+            return rounded.get(key) instanceof List<Integer> positions
+                    ? conflict(positions, record)
+                    : List.of();
         }
         if (stored.size() <= ErasureRequest.ENTRIES_MAX) {
             ByteBuffer copy = ByteBuffer.allocate(key.remaining()).put(key.duplicate()).flip();
@@ -147,6 +150,16 @@ final class KeyForms {
             learned.add(copy);
         }
         return found;
+    }
+
+    private List<Integer> conflict(List<Integer> positions, @Nullable BatchReader record) {
+        conflict =
+                "key number %d is ambiguous: topic %s has a key%s that differs from it only in values that a key schema drops or rounds. Name each key as a read returns it, or give its bytes with the key format base64"
+                        .formatted(
+                                positions.getFirst() + 1,
+                                topic,
+                                record == null ? "" : " at offset " + record.offset());
+        return List.of();
     }
 
     /** The same for a record of a schedule, by the key that it would be delivered with. */

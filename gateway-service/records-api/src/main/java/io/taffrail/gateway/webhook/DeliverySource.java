@@ -58,6 +58,7 @@ final class DeliverySource {
     private final Routing routing;
     private final DeliveryMemory.Account memory;
     private final Settlements settlements;
+    private final FailingRecords failing;
     private volatile long missingBytes;
     private int omitted;
     private boolean isPrepared;
@@ -70,6 +71,7 @@ final class DeliverySource {
         this.conditions = worker.conditions;
         this.memory = memory;
         this.settlements = worker.settlements;
+        this.failing = worker.failing;
         this.log = outlet.log;
         this.routing =
                 new Routing(
@@ -211,6 +213,7 @@ final class DeliverySource {
             if (routing.omission(record, key) instanceof Omission why) {
                 omitted++;
                 log.onFinished(id, why.label());
+                failing.onFinished(id);
                 settlements.add(job.receipt(), Settlement.PASS);
                 return;
             }

@@ -63,6 +63,7 @@ final class WebhookWorker {
     final Conditions conditions;
     final WorkQueue queue;
     final Settlements settlements;
+    final FailingRecords failing;
     private final Webhook webhook;
     private final Outlet outlet;
     private final Dispatch dispatcher;
@@ -70,7 +71,6 @@ final class WebhookWorker {
     private final DeliverySource source;
     private final BlockingQueue<Runnable> mailbox = new LinkedBlockingQueue<>();
 
-    private final FailingRecords failing = new FailingRecords();
     private final Set<Thread> requests = new HashSet<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -90,6 +90,7 @@ final class WebhookWorker {
 
     /**
      * @param topicId null while the topic is missing
+     * @param failing that of its predecessor, whose records still wait for their retries
      */
     WebhookWorker(
             Webhook webhook,
@@ -97,7 +98,9 @@ final class WebhookWorker {
             WorkQueue queue,
             Conditions conditions,
             Outlet outlet,
-            @Nullable UUID topicId) {
+            @Nullable UUID topicId,
+            FailingRecords failing) {
+        this.failing = failing;
         this.webhook = webhook;
         this.services = shared.queues();
         this.conditions = conditions;

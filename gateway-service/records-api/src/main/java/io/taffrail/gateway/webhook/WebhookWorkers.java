@@ -160,8 +160,16 @@ public final class WebhookWorkers implements AutoCloseable {
                         services.permissions(),
                         services.unauthenticated(),
                         services.targets());
+        // A failure can quote an erased record.
+        FailingRecords failing =
+                before != null
+                                && outlet == before.outlet
+                                && before.assignment.erasure == assignment.erasure
+                        ? before.worker.failing
+                        : new FailingRecords();
         var worker =
-                new WebhookWorker(webhook, services, queue, conditions, outlet, assignment.topicId);
+                new WebhookWorker(
+                        webhook, services, queue, conditions, outlet, assignment.topicId, failing);
         worker.start();
         return new Running(assignment, targetSet, worker, outlet);
     }

@@ -77,27 +77,23 @@ public record KeySchemas(List<Version> versions) {
         return values(writer.decode(key), _ -> true).stream().allMatch(kept::remove);
     }
 
-    /**
-     * The {@link #forms} that have the key's numbers exactly. If all versions round them, the key
-     * can only have been stored that way.
-     */
-    public List<byte[]> exactForms(byte[] given) {
-        List<byte[]> forms = forms(given);
-        List<byte[]> exact = forms.stream().filter(form -> hasNumbers(form, given)).toList();
-        return exact.isEmpty() ? forms : exact;
-    }
-
-    private boolean hasNumbers(byte[] form, byte[] given) {
+    /** Whether one of the key's {@link #forms} has rounded a number of it to another. */
+    public boolean rounds(byte[] given, byte[] form) {
         int id = SchemaIdPrefix.of(form, 0, form.length);
         Version writer =
                 versions.stream().filter(each -> each.id() == id).findFirst().orElseThrow();
-        List<String> kept = values(writer.decode(form), _ -> true);
+        List<String> lost;
         try {
-            return values(given, JsonToken::isNumeric).stream().allMatch(kept::remove);
+            lost = values(given, JsonToken::isNumeric);
         } catch (JacksonException e) {
             // Text without quotes has no numbers.
-            return true;
+            return false;
         }
+        byte[] json = writer.decode(form);
+        values(json, _ -> true).forEach(lost::remove);
+        List<Float> stored =
+                values(json, JsonToken::isNumeric).stream().map(Float::valueOf).toList();
+        return lost.stream().map(Float::valueOf).anyMatch(stored::contains);
     }
 
     private static List<String> values(byte @Nullable [] json, Predicate<JsonToken> isWanted) {

@@ -353,6 +353,10 @@ class WebhookTest {
                                 Instant.parse(failing.get("next_attempt").asString())))
                 .isBetween(Duration.ofMinutes(4), Duration.ofMinutes(16));
 
+        call(200, "PUT " + hook("repaired"), body("repaired", ",'concurrency':3"));
+        assertThat(get(hook("repaired")).path("failing_record").path("since"))
+                .isEqualTo(failing.get("since"));
+
         receiver.on("repaired", status(204));
         call(204, "POST " + hook("repaired") + "/retry", "");
 
