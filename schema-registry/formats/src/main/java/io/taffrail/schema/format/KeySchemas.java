@@ -9,12 +9,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -23,6 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
  * @param versions oldest first, and not empty
  */
 public record KeySchemas(List<Version> versions) {
+
+    private static final ObjectReader EXACT =
+            JsonMapper.shared().reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     /** A schema and its id. */
     public record Version(int id, ParsedSchema schema) {
@@ -73,36 +80,59 @@ public record KeySchemas(List<Version> versions) {
         if (converted == null || Arrays.equals(converted, latest.relabel(key))) {
             return true;
         }
-        List<String> kept = values(latest.decode(converted), _ -> true);
-        return values(writer.decode(key), _ -> true).stream().allMatch(kept::remove);
+        List<String> kept = values(latest.decode(converted));
+        return values(writer.decode(key)).stream().allMatch(kept::remove);
     }
 
-    /** Whether one of the key's {@link #forms} has rounded a number of it to another. */
+    /**
+     * Whether one of the key's {@link #forms} has rounded an integer of it. An earlier version may
+     * have stored both integers exactly.
+     */
     public boolean rounds(byte[] given, byte[] form) {
         int id = SchemaIdPrefix.of(form, 0, form.length);
         Version writer =
                 versions.stream().filter(each -> each.id() == id).findFirst().orElseThrow();
-        List<String> lost;
+        byte[] json = writer.decode(form);
         try {
-            lost = values(given, JsonToken::isNumeric);
+            return json != null && rounds(EXACT.readTree(given), EXACT.readTree(json));
         } catch (JacksonException e) {
             // Text without quotes has no numbers.
             return false;
         }
-        byte[] json = writer.decode(form);
-        values(json, _ -> true).forEach(lost::remove);
-        List<Float> stored =
-                values(json, JsonToken::isNumeric).stream().map(Float::valueOf).toList();
-        return lost.stream().map(Float::valueOf).anyMatch(stored::contains);
     }
 
-    private static List<String> values(byte @Nullable [] json, Predicate<JsonToken> isWanted) {
+    private static boolean rounds(JsonNode given, JsonNode stored) {
+        if (given.isObject()) {
+            return given.propertyStream()
+                    .anyMatch(each -> rounds(each.getValue(), stored.path(each.getKey())));
+        }
+        if (given.isArray()) {
+            return IntStream.range(0, given.size())
+                    .anyMatch(i -> rounds(given.get(i), stored.path(i)));
+        }
+        if (!stored.isNumber()
+                || !(number(given.asString("")) instanceof BigDecimal wanted)
+                || wanted.scale() > 0) {
+            return false;
+        }
+        // JSON has the shortest digits that identify a float or a double.
+        BigDecimal digits = stored.decimalValue();
+        return wanted.compareTo(digits) != 0
+                && DoubleStream.of(digits.doubleValue(), digits.floatValue())
+                        .filter(Double::isFinite)
+                        .noneMatch(each -> wanted.compareTo(new BigDecimal(each)) == 0);
+    }
+
+    private static List<String> values(byte @Nullable [] json) {
         List<String> values = new ArrayList<>();
         try (JsonParser parser =
                 JsonMapper.shared().createParser(Objects.requireNonNullElse(json, new byte[0]))) {
             while (parser.nextToken() instanceof JsonToken token) {
-                if (token.isScalarValue() && isWanted.test(token)) {
-                    values.add(normalized(parser.getString()));
+                if (token.isScalarValue()) {
+                    values.add(
+                            number(parser.getString()) instanceof BigDecimal number
+                                    ? number.toString()
+                                    : parser.getString());
                 }
             }
         }
@@ -110,11 +140,11 @@ public record KeySchemas(List<Version> versions) {
     }
 
     /** Protobuf's JSON has 64-bit integers as strings. */
-    private static String normalized(String value) {
+    private static @Nullable BigDecimal number(String value) {
         try {
-            return new BigDecimal(value).stripTrailingZeros().toString();
+            return new BigDecimal(value).stripTrailingZeros();
         } catch (NumberFormatException e) {
-            return value;
+            return null;
         }
     }
 
