@@ -4,7 +4,7 @@
 
   <groupId>io.taffrail</groupId>
   <artifactId>taffrail</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Taffrail</name>
   <description>A distributed commit log that anyone can POST to.</description>

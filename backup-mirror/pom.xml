@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>taffrail</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>backup-mirror</artifactId>
   <description>Backups, restores and mirrors of a running cluster. They run in the command line, not in a node.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>taffrail</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>cli</artifactId>
   <description>The command line: topic, produce, consume. A client like any other: it sees only the Kafka wire.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>taffrail</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>controller-service</artifactId>
   <description>Decides the cluster's metadata: a Raft log, the rules, and the projection that people query.</description>

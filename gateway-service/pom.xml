@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>taffrail</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>gateway-service</artifactId>
   <packaging>pom</packaging>

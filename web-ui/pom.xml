@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>taffrail</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>web-ui</artifactId>
   <description>The dashboard: static files in a jar that the gateway serves.</description>

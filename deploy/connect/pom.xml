@@ -5,7 +5,7 @@
   <!-- Not a module of Taffrail: its parent has Jetty and Jersey as Spring Boot wants them, and Kafka Connect needs its own. -->
   <groupId>io.taffrail</groupId>
   <artifactId>connect</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <description>The jars of a worker of Kafka Connect, as Apache Kafka publishes them. `./taffrail build connect` puts them into target/connect.</description>
 

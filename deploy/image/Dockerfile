@@ -18,7 +18,7 @@ FROM ${BASE_IMAGE} AS base
 LABEL org.opencontainers.image.title="Taffrail" \
       org.opencontainers.image.description="A distributed commit log that anyone can POST to" \
       org.opencontainers.image.licenses="Apache-2.0" \
-      org.opencontainers.image.version="0.5.0"
+      org.opencontainers.image.version="0.6.0"
 
 # A user id that base images do not use. Kubernetes needs the number to check that it is not root.
 RUN groupadd --gid 10001 taffrail \

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>gateway-service</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>gateway-cluster-client</artifactId>
   <description>How a gateway speaks to controllers, brokers and other gateways.</description>

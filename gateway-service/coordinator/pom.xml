@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>gateway-service</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>gateway-coordinator</artifactId>
   <description>Consumer groups and transactions: shards of __consumer_offsets and __transaction_state.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>gateway-service</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>gateway-monitoring</artifactId>
   <description>Alerts, the canary, loss detection and the lag of mirrors, without HTTP or Spring.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>gateway-service</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>gateway-registry-api</artifactId>
   <description>The schema registry of a gateway: its topic and its REST API.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>schema-registry</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>schema-formats</artifactId>
   <description>Avro, JSON Schema and Protobuf: parse schemas, compare them, and turn records into JSON and back.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>schema-registry</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>schema-model</artifactId>
   <description>What is registered, and the records of the topic that keeps it.</description>

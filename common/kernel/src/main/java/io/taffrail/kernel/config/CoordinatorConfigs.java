@@ -126,7 +126,7 @@ public final class CoordinatorConfigs {
                         INT,
                         3_000,
                         any(),
-                        "How long a new classic group waits for more members before its first rebalance, in milliseconds.")
+                        "How long a new classic group waits for more members before its first rebalance, in milliseconds. With `taffrail up`, the default is 0.")
                 .with(
                         GROUP_MAX_SIZE,
                         INT,
