@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +53,10 @@ final class QuorumJoin implements AutoCloseable {
 
     // Owned by the thread.
     private boolean isOutsideQuorum;
+
+    /** The voters that the others last reported. One that has joined since can be the leader. */
+    private List<QuorumConfig.Peer> reported = List.of();
+
     private String lastStatus = "";
     private String lastFailure = "";
 
@@ -119,6 +124,7 @@ final class QuorumJoin implements AutoCloseable {
                 return join(other, established);
             }
         }
+        reported = established.stream().flatMap(other -> other.members().stream()).toList();
         logStatus("is waiting for the others to elect a leader: " + others);
         return false;
     }
@@ -191,11 +197,18 @@ final class QuorumJoin implements AutoCloseable {
     }
 
     private List<QuorumConfig.Peer> others() {
-        return config.peers().stream().filter(peer -> peer.id() != config.nodeId()).toList();
+        return peers().values().stream().filter(peer -> peer.id() != config.nodeId()).toList();
     }
 
     private QuorumConfig.Peer peer(int id) {
-        return config.peers().stream().filter(peer -> peer.id() == id).findFirst().orElseThrow();
+        return Objects.requireNonNull(peers().get(id));
+    }
+
+    private Map<Integer, QuorumConfig.Peer> peers() {
+        Map<Integer, QuorumConfig.Peer> byId = new TreeMap<>();
+        reported.forEach(peer -> byId.put(peer.id(), peer));
+        config.peers().forEach(peer -> byId.put(peer.id(), peer));
+        return byId;
     }
 
     /** The others can commit the entry that adds this controller before it arrives here. */

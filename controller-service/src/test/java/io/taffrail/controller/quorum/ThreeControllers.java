@@ -67,6 +67,10 @@ final class ThreeControllers implements AutoCloseable {
     }
 
     RatisMetadataLog start(int id) throws IOException {
+        return start(id, peers);
+    }
+
+    RatisMetadataLog start(int id, List<QuorumConfig.Peer> known) throws IOException {
         peers.stream()
                 .filter(peer -> peer.id() == id)
                 .forEach(peer -> PeerPorts.awaitFree(peer.port()));
@@ -74,7 +78,7 @@ final class ThreeControllers implements AutoCloseable {
                 new RatisMetadataLog(
                         new QuorumConfig(
                                 id,
-                                peers,
+                                known,
                                 directory(id),
                                 electionTimeoutMs,
                                 snapshotEntries,

@@ -70,6 +70,20 @@ class VoterChangeTest {
     }
 
     @Test
+    void aNewcomerFindsALeaderThatItWasNotToldOf() throws Exception {
+        try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
+            controllers.foundWithABroker();
+            QuorumConfig.Peer follower = controllers.peer(controllers.follower());
+            QuorumConfig.Peer fourth = controllers.addPeer(4);
+            JoinMarker.writeForNewcomer(controllers.directory(4));
+
+            controllers.start(4, List.of(follower, fourth));
+
+            controllers.awaitVoters(1, 2, 3, 4);
+        }
+    }
+
+    @Test
     void aControllerThatBeganAloneGrowsToThree() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000)) {
             try (var alone =
