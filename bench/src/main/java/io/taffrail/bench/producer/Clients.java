@@ -54,6 +54,9 @@ final class Clients {
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, server.bootstrap());
         var configs = new HashMap<String, String>();
         configs.put("min.insync.replicas", String.valueOf(replicas / 2 + 1));
+        if (server.name().equals("synced Kafka")) {
+            configs.put("flush.messages", "1");
+        }
         if (traffic.isPaced()) {
             configs.put("segment.bytes", String.valueOf(PACED_SEGMENT_BYTES));
         }
