@@ -1,7 +1,5 @@
 package io.taffrail.kernel.metadata;
 
-import java.time.Duration;
-
 /**
  * The removal of some keys' records from every file of the cluster. See docs/formats/erasure.md.
  *
@@ -12,7 +10,7 @@ public record Erasure(
         long sequence, long requestedMs, ErasureRequest request, ErasureProgress progress) {
 
     /** How long a completed erasure stays in the metadata, for standbys that are behind. */
-    public static final long KEPT_MS = Duration.ofDays(7).toMillis();
+    public static final long KEPT_MS = 7 * 24 * 3_600_000L;
 
     public boolean isExpired(long nowMs) {
         return progress.isComplete() && nowMs - progress.completedMs() >= KEPT_MS;

@@ -1,8 +1,10 @@
-package io.taffrail.kernel.metadata;
+package io.taffrail.kernel.config;
 
-import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.metadata.TopicImage;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from which topics keys can be erased. */
