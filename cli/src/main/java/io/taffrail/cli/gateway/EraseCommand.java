@@ -11,12 +11,11 @@ import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.ScanningRequest;
 import io.taffrail.cli.command.StatusLine;
 import io.taffrail.cli.command.TargetCluster;
-import io.taffrail.kernel.runtime.Backoff;
-import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.plan.Effect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +37,7 @@ public final class EraseCommand implements Callable<Integer> {
     private static final int PENDING = 3;
     private static final String PATH = "/v3/clusters/local/erasures";
     private static final int KEYS_SHOWN_MAX = 10;
-    private static final Backoff POLLS = new Backoff(50, 1_000);
+    private static final long POLL_MS = 250;
 
     @Spec private CommandSpec command = CommandSpec.create();
     @Mixin private TargetCluster cluster = new TargetCluster();
@@ -167,9 +166,9 @@ public final class EraseCommand implements Callable<Integer> {
         String id = text(started.path("erasure_id"));
         JsonNode erasure = started;
         try (var status = new StatusLine()) {
-            for (int poll = 1; !isDetached && state(erasure).equals("erasing"); poll++) {
+            while (!isDetached && state(erasure).equals("erasing")) {
                 status.show("erasing: " + String.join(", ", brokers(erasure)));
-                Sleeper.SYSTEM.sleep(POLLS.delayMs(poll));
+                TimeUnit.MILLISECONDS.sleep(POLL_MS);
                 erasure = gateway.get(PATH + "/" + id);
             }
         } catch (CommandFailure e) {
