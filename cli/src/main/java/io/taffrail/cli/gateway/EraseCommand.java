@@ -15,7 +15,7 @@ import io.taffrail.plan.Effect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,7 +37,7 @@ public final class EraseCommand implements Callable<Integer> {
     private static final int PENDING = 3;
     private static final String PATH = "/v3/clusters/local/erasures";
     private static final int KEYS_SHOWN_MAX = 10;
-    private static final long POLL_MS = 250;
+    private static final long POLL_NS = 250_000_000;
 
     @Spec private CommandSpec command = CommandSpec.create();
     @Mixin private TargetCluster cluster = new TargetCluster();
@@ -168,7 +168,7 @@ public final class EraseCommand implements Callable<Integer> {
         try (var status = new StatusLine()) {
             while (!isDetached && state(erasure).equals("erasing")) {
                 status.show("erasing: " + String.join(", ", brokers(erasure)));
-                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+                LockSupport.parkNanos(POLL_NS);
                 erasure = gateway.get(PATH + "/" + id);
             }
         } catch (CommandFailure e) {

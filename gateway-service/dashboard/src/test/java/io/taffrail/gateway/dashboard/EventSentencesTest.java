@@ -104,7 +104,8 @@ class EventSentencesTest {
     void aKindSelectsAllOfItsTypes() {
         assertThat(EventSentences.types("")).isNull();
         assertThat(EventSentences.types("topic"))
-                .isEqualTo("PARTITIONS_ADDED,TOPIC_CREATED,TOPIC_DELETED");
+                .isEqualTo(
+                        "ERASURE_COMPLETED,ERASURE_STARTED,PARTITIONS_ADDED,TOPIC_CREATED,TOPIC_DELETED");
         assertThat(EventSentences.types("isr,leader_changed"))
                 .isEqualTo("ISR_CHANGED,LEADER_CHANGED");
     }

@@ -59,10 +59,11 @@ class DrillApiTest {
         JsonNode problem = JsonMapper.shared().readTree(response.body());
         assertThat(response.statusCode()).isEqualTo(409);
         assertThat(problem.at("/detail").asString())
-                .isEqualTo(
+                .startsWith(
                         "__canary-0 has replicas [1], in-sync replicas [1] and leader 1: the test"
                                 + " needs another in-sync replica on a broker that is up and not"
-                                + " drained");
+                                + " drained")
+                .contains("taffrail cluster rebalance");
     }
 
     private HttpResponse<String> drill() throws Exception {
