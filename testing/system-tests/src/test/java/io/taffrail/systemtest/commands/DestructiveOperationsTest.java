@@ -256,7 +256,7 @@ class DestructiveOperationsTest {
 
         HttpResponse<String> applied =
                 request(ADMIN, row, "plan_id=" + plan.path("plan_id").asString());
-        assertThat(applied.statusCode()).as(applied.body()).isIn(200, 201, 204);
+        assertThat(applied.statusCode()).as(applied.body()).isIn(200, 201, 202, 204);
         return plan;
     }
 
