@@ -79,7 +79,7 @@ async function interferes(entry, interfere) {
   const note = (response) =>
     response.request().method() !== "GET" &&
     response.ok() &&
-    !response.url().includes("dry_run") &&
+    !/dry_run|\/compatibility\//.test(response.url()) &&
     applied.push(response.url());
   page.on("response", note);
   try {

@@ -132,7 +132,11 @@ export function stateChecks({
   };
   checks["Offline: no page shows something unknown as none"] = async () => {
     const name = prepared.get("pages");
-    await says(`/groups/${name}`, new RegExp(`${name}-1 1 .*unavailable`), /No committed offsets|no lag|Lag 0 records/);
+    await says(
+      `/groups/${name}`,
+      new RegExp(`${name} ?-1 1 .*unavailable`),
+      /No committed offsets|no lag|Lag 0 records/,
+    );
     await says(`/topics/${name}/partitions`, /an unknown number in 1 partition.*Size unknown/i, /Size 0 B/i);
     await says(`/topics/${name}/groups`, /offline partitions/, /Groups ?0/);
     await says("/", /Critical/, /Offline 0/i);

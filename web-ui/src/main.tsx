@@ -4,7 +4,7 @@ import { QueryCache, QueryClient, QueryClientProvider } from "@tanstack/react-qu
 import { RouterProvider } from "@tanstack/react-router";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { isPermanent, problemFrom, Refused } from "./api/http";
+import { isPermanent, problemFrom, Refused, UNAUTHORIZED } from "./api/http";
 import { router } from "./app/router";
 import { LiveConnection } from "./live/connection";
 import { browser, Feeds } from "./live/feeds";
@@ -12,7 +12,6 @@ import { FeedsContext } from "./live/useLive";
 import { SESSION_KEY } from "./session/session";
 
 const RETRIES_MAX = 2;
-const UNAUTHORIZED = 401;
 
 /** An expired session shows up as a 401 in the next response, and the page then reloads the session. */
 function onError(error: Error): void {

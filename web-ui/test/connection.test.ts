@@ -271,6 +271,18 @@ describe("the live connection", () => {
     expect(server.socket.said).toEqual([]);
   });
 
+  it("subscribes on a new socket when the session of the old one has ended", () => {
+    const id = subscribed();
+    const old = server.socket;
+    old.tells({ id, type: "error", problem: { title: "Not authenticated", status: 401, detail: "expired" } });
+    server.pass(500);
+    server.socket.opens();
+
+    expect(old.isClosed).toBe(true);
+    expect(heard.frames).toEqual([]);
+    expect(server.socket.said.map((each) => each.op)).toEqual(["subscribe"]);
+  });
+
   it("asks again for what is not there, since it may be made while somebody looks", () => {
     const id = subscribed();
     server.socket.tells({

@@ -194,7 +194,7 @@ export function deliveryChecks(tools) {
     await tools.signIn(MEMBER);
     check(await exists(kind.path(name)), "it was deleted without a session");
 
-    await kind.remove();
+    // The dialog is still open after the sign-in.
     await loseResponse();
     await dialog.waitFor({ state: "detached" });
     check(!(await exists(kind.path(name))) && (await row(name).count()) === 0, "it still exists");

@@ -49,7 +49,7 @@ export async function operator(browser, { url, password, shots }) {
     await page.getByLabel("User").fill(user);
     await page.getByLabel("Password").fill(password);
     await press("Sign in");
-    await page.getByRole("navigation", { name: "Pages" }).getByText(user, { exact: true }).waitFor();
+    await page.locator("nav[aria-label=Pages]").getByText(user, { exact: true }).waitFor();
   };
   let signedIn = null;
 

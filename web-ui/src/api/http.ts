@@ -21,6 +21,11 @@ export function problemFrom(failure: unknown): Problem {
 export const isPermanent = ({ status, retryable }: Problem): boolean =>
   status >= 400 && status < 500 && retryable !== true;
 
+export const UNAUTHORIZED = 401;
+
+/** Whether data that was loaded earlier must leave the page. After an expired session, it is back with the sign-in. */
+export const isGone = (problem: Problem): boolean => isPermanent(problem) && problem.status !== UNAUTHORIZED;
+
 const MULTI_STATUS = 207;
 const LISTED_MAX = 10;
 

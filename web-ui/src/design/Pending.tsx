@@ -1,4 +1,4 @@
-import { isPermanent, problemFrom } from "../api/http";
+import { isGone, problemFrom } from "../api/http";
 import type { Problem } from "../api/types";
 import { Loading, ProblemNote } from "./Panel";
 
@@ -13,7 +13,7 @@ export function failureOf(source: Source): Problem | null {
   if ("problem" in source) return source.problem;
   if (source.error === null) return null;
   const problem = problemFrom(source.error);
-  return source.data === undefined || isPermanent(problem) ? problem : null;
+  return source.data === undefined || isGone(problem) ? problem : null;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { UNAUTHORIZED } from "../api/http";
 import type { Problem } from "../api/types";
 
 /** Receives the frames of one subscription. */
@@ -166,6 +167,11 @@ export class LiveConnection {
     this.watchSilence(socket);
   }
 
+  private abandon(socket: SocketLike): void {
+    socket.close();
+    this.lost(socket);
+  }
+
   private lost(socket: SocketLike): void {
     if (socket !== this.socket) return;
     this.socket = null;
@@ -200,12 +206,8 @@ export class LiveConnection {
       if (socket !== this.socket) return;
       const lastMs = Math.max(beganMs, this.lastFrameMs);
       const isSilent = this.surroundings.nowMs() - lastMs >= SILENCE_MS_MAX;
-      if (isSilent) {
-        socket.close();
-        this.lost(socket);
-      } else {
-        this.watchSilence(socket);
-      }
+      if (isSilent) this.abandon(socket);
+      else this.watchSilence(socket);
     });
   }
 
@@ -215,6 +217,11 @@ export class LiveConnection {
     this.heard("live");
     const subscription = frame.id === undefined ? undefined : this.subscriptions.get(frame.id);
     if (frame.id === undefined || subscription === undefined) return;
+    if (frame.problem?.status === UNAUTHORIZED && this.socket !== null) {
+      // A socket keeps the credentials with which it was opened.
+      this.abandon(this.socket);
+      return;
+    }
     if (frame.type === "error") {
       this.refused(
         frame.id,

@@ -1,6 +1,6 @@
 import { notifyManager, type QueryClient, type QueryKey } from "@tanstack/react-query";
 import { openSocket } from "../api/gateway";
-import { isPermanent, problemFrom } from "../api/http";
+import { isGone, problemFrom } from "../api/http";
 import type { ClusterEvent, EventPage, Problem, Series } from "../api/types";
 import { LiveConnection, type Surroundings } from "./connection";
 import { appendSeries, mergePatch, prependNew } from "./merge";
@@ -94,7 +94,7 @@ export class Feeds {
         ...this.staleReasons.values(),
         ...failed
           .map(({ state }) => problemFrom(state.error))
-          .filter((problem) => !isPermanent(problem))
+          .filter((problem) => !isGone(problem))
           .map(({ detail }) => detail),
       ][0] ?? null
     );

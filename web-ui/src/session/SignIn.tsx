@@ -1,12 +1,10 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
-import { Refused } from "../api/http";
+import { Refused, UNAUTHORIZED } from "../api/http";
 import { Button, Field } from "../design/Controls";
 import { useFeeds } from "../live/useLive";
 import { linkedAddress, rememberAddress, openIdAddress, type Session, signIn, signInWord } from "./session";
 import styles from "./SignIn.module.css";
-
-const UNAUTHORIZED = 401;
 
 function reason(failure: unknown): string {
   if (!(failure instanceof Refused)) return "The gateway is not responding. Try again.";

@@ -8,7 +8,7 @@ import { taffrail } from "../../format/shell";
 /** Deletes versions. Soft-deleted versions can be deleted permanently, which affects the records that use them. */
 export function DeleteSchemas({
   name,
-  versions,
+  versions: current,
   onClose,
 }: {
   name: string;
@@ -16,6 +16,8 @@ export function DeleteSchemas({
   onClose: () => void;
 }) {
   const navigate = useNavigate();
+  // A refresh must not turn a soft deletion into a permanent one while the dialog is open.
+  const [versions] = useState(current);
   const present = versions.filter((version) => version.deleted !== true);
   const isPermanent = present.length === 0;
   const offered = isPermanent ? versions : present;
