@@ -354,7 +354,10 @@ class AlertConditionsTest {
         TopicPartition jobs = withOldRecords("jobs");
         String queue = "/topics/jobs/queues/workers";
         JsonNode receipt = post(queue + "/receive?limit=1&wait=30s", "").at("/records/0/receipt");
-        cluster.admin().deleteTopics(List.of("dlq.queues")).all().get();
+        // A missing default topic would be created again.
+        create("dlq.jobs", 1, Map.of("errors.deadletterqueue.group.enable", "true"));
+        call("PUT", queue, "{\"configs\":{\"errors.deadletterqueue.topic.name\":\"dlq.jobs\"}}");
+        cluster.admin().deleteTopics(List.of("dlq.jobs")).all().get();
         post(queue + "/reject", "{\"receipts\":[" + receipt + "]}");
         awaitActive("QueueBehind", "QueueDeadLettersBlocked");
 

@@ -140,8 +140,9 @@ class OverviewConditionsTest {
                 "Group billing is more than .* behind. Unconsumed records: 1",
                 "Group billing is more than");
         says("Queue mailers on jobs is more than .* behind", "Queue mailers on jobs is more than");
+        // The second is the queue's dead-letter topic.
         assertThat(health())
-                .containsPattern("1 partition (has|and internal topics have) no spare replica");
+                .containsPattern("2 partitions (and internal topics )?have no spare replica");
         alter(brokers, "alerts.lag.ms", null);
         cluster.admin().deleteConsumerGroups(List.of("billing")).all().get();
     }
