@@ -23,11 +23,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Erases keys over HTTP. */
+@Tag("slow")
 class ErasuresTest {
     private static final String ERASURES = "/v3/clusters/local/erasures";
     private static final Duration WAIT = Duration.ofSeconds(20);

@@ -12,9 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Topics that are exported and imported over HTTP. */
+@Tag("slow")
 class TopicDefinitionsTest {
 
     private static final String CLUSTER = "/v3/clusters/memory-cluster-id";

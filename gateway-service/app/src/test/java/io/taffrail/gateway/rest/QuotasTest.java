@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's quotas also apply to HTTP clients, by user and by client id. */
+@Tag("slow")
 class QuotasTest {
 
     private static final String RECORDS = "/topics/orders/records";

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * WebSockets as group members: the frames that they receive, and the offsets that are committed for
  * them.
  */
+@Tag("slow")
 class GroupSocketTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
