@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.schema.SchemaType;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.http.HttpClient;
@@ -188,6 +189,34 @@ class ErasuresTest {
         erase("{'keys':['{ \\'b\\': 2, \\'a\\': 1 }'],'topic_names':['spelled']}");
 
         assertThat(values("spelled")).containsExactly("2 and 1");
+    }
+
+    @Test
+    void theOrderOfAMapInAKeyDoesNotMatter() throws Exception {
+        gateway.cluster().addTopic("mapped", 1);
+        int id =
+                gateway.addSchema(
+                        "mapped-key",
+                        SchemaType.PROTOBUF,
+                        "syntax = 'proto3'; message K { int64 id = 1; map<int32, int32> m = 2; }");
+        write("mapped", avroKey(id, 0, 8, 1, 18, 4, 8, 3, 16, 4, 18, 4, 8, 1, 16, 2), "reversed");
+        write("mapped", avroKey(id, 0, 8, 1, 18, 4, 8, 1, 16, 2), "other");
+
+        erase("{'keys':['{\\'id\\':1,\\'m\\':{\\'1\\':2,\\'3\\':4}}'],'topic_names':['mapped']}");
+
+        assertThat(values("mapped")).containsExactly("other");
+    }
+
+    @Test
+    void aTextKeyThatLooksLikeAnotherNumberIsFound() throws Exception {
+        gateway.cluster().addTopic("priced", 1);
+        int id = gateway.addSchema("priced-key", "\"string\"");
+        write("priced", avroKey(id, 8, '1', '.', '5', '0'), "1.50");
+        write("priced", avroKey(id, 6, '1', '.', '5'), "1.5");
+
+        erase("{'keys':['1.50'],'topic_names':['priced']}");
+
+        assertThat(values("priced")).containsExactly("1.5");
     }
 
     private static String avroKey(int schemaId, int... payload) {

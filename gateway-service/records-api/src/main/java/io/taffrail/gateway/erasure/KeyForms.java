@@ -75,16 +75,23 @@ final class KeyForms {
                     continue;
                 }
                 add(stored, ByteBuffer.wrap(form), i);
+                addObject(decoder.text(ByteBuffer.wrap(form), null), i);
                 if (versions.isIdentityComplete(ByteBuffer.wrap(form), null)) {
                     add(identities, versions.identity(ByteBuffer.wrap(form), null), i);
                 }
             }
-            if (keys.isText() && parse(UTF_8.encode(text)) instanceof JsonNode object) {
-                objects.computeIfAbsent(object, _ -> new ArrayList<>(1)).add(i);
+            if (keys.isText()) {
+                addObject(UTF_8.encode(text), i);
             }
             if (keys.format == DataFormat.AUTO) {
                 addNumbers(text, i);
             }
+        }
+    }
+
+    private void addObject(@Nullable ByteBuffer text, int position) {
+        if (text != null && parse(text) instanceof JsonNode object) {
+            objects.computeIfAbsent(object, _ -> new ArrayList<>(1)).add(position);
         }
     }
 

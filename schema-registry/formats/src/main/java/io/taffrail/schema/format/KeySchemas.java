@@ -1,5 +1,7 @@
 package io.taffrail.schema.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.taffrail.schema.SchemaIdPrefix;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InputEncoder.Notation;
@@ -9,16 +11,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -28,8 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record KeySchemas(List<Version> versions) {
 
-    private static final ObjectReader EXACT =
-            JsonMapper.shared().reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    /** Protobuf's JSON has 64-bit integers as strings. */
+    private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,19}");
 
     /** A schema and its id. */
     public record Version(int id, ParsedSchema schema) {
@@ -75,77 +73,47 @@ public record KeySchemas(List<Version> versions) {
      * number, different keys get the same result.
      */
     public boolean keepsValues(Version writer, byte[] key) {
-        Version latest = versions.getLast();
         byte[] converted = toLatest(writer, key);
-        if (converted == null || Arrays.equals(converted, latest.relabel(key))) {
-            return true;
-        }
-        List<String> kept = values(latest.decode(converted));
-        return values(writer.decode(key)).stream().allMatch(kept::remove);
+        return converted == null
+                || hasAll(versions.getLast().decode(converted), writer.decode(key));
     }
 
     /**
-     * Whether one of the key's {@link #forms} has rounded an integer of it. An earlier version may
-     * have stored both integers exactly.
+     * Whether one of the key's {@link #forms} is read with other values than the key has. Another
+     * key then has the same form.
      */
     public boolean rounds(byte[] given, byte[] form) {
         int id = SchemaIdPrefix.of(form, 0, form.length);
         Version writer =
                 versions.stream().filter(each -> each.id() == id).findFirst().orElseThrow();
-        byte[] json = writer.decode(form);
-        try {
-            return json != null && rounds(EXACT.readTree(given), EXACT.readTree(json));
-        } catch (JacksonException e) {
-            // Text without quotes has no numbers.
-            return false;
-        }
+        return !hasAll(writer.decode(form), given);
     }
 
-    private static boolean rounds(JsonNode given, JsonNode stored) {
-        if (given.isObject()) {
-            return given.propertyStream()
-                    .anyMatch(each -> rounds(each.getValue(), stored.path(each.getKey())));
-        }
-        if (given.isArray()) {
-            return IntStream.range(0, given.size())
-                    .anyMatch(i -> rounds(given.get(i), stored.path(i)));
-        }
-        if (!stored.isNumber()
-                || !(number(given.asString("")) instanceof BigDecimal wanted)
-                || wanted.scale() > 0) {
-            return false;
-        }
-        // JSON has the shortest digits that identify a float or a double.
-        BigDecimal digits = stored.decimalValue();
-        return wanted.compareTo(digits) != 0
-                && DoubleStream.of(digits.doubleValue(), digits.floatValue())
-                        .filter(Double::isFinite)
-                        .noneMatch(each -> wanted.compareTo(new BigDecimal(each)) == 0);
+    private static boolean hasAll(byte @Nullable [] json, byte @Nullable [] wanted) {
+        List<Object> kept = values(json);
+        return values(wanted).stream().allMatch(kept::remove);
     }
 
-    private static List<String> values(byte @Nullable [] json) {
-        List<String> values = new ArrayList<>();
-        try (JsonParser parser =
-                JsonMapper.shared().createParser(Objects.requireNonNullElse(json, new byte[0]))) {
+    /** The scalars, without the names of fields, which versions and notations spell differently. */
+    private static List<Object> values(byte @Nullable [] json) {
+        byte[] text = Objects.requireNonNullElse(json, new byte[0]);
+        List<Object> values = new ArrayList<>();
+        try (JsonParser parser = JsonMapper.shared().createParser(text)) {
             while (parser.nextToken() instanceof JsonToken token) {
                 if (token.isScalarValue()) {
+                    String value = parser.getString();
                     values.add(
-                            number(parser.getString()) instanceof BigDecimal number
-                                    ? number.toString()
-                                    : parser.getString());
+                            token.isNumeric() || INTEGER.matcher(value).matches()
+                                    ? new BigDecimal(value).stripTrailingZeros()
+                                    : value);
                 }
             }
+        } catch (JacksonException | NumberFormatException e) {
+            // A key can be text without quotes.
+            values.clear();
+            values.add(new String(text, UTF_8));
         }
         return values;
-    }
-
-    /** Protobuf's JSON has 64-bit integers as strings. */
-    private static @Nullable BigDecimal number(String value) {
-        try {
-            return new BigDecimal(value).stripTrailingZeros();
-        } catch (NumberFormatException e) {
-            return null;
-        }
     }
 
     private static byte @Nullable [] convert(Version writer, Version reader, byte[] key) {
