@@ -219,6 +219,26 @@ class ErasuresTest {
         assertThat(values("priced")).containsExactly("1.5");
     }
 
+    @Test
+    void aKeyUnderARenamedFieldIsErasedOnlyIfItIsNamed() throws Exception {
+        gateway.cluster().addTopic("renamed", 1);
+        String schema = "syntax = 'proto3'; message K { int32 %s = 1; }";
+        int user = gateway.addSchema("renamed-key", SchemaType.PROTOBUF, schema.formatted("user"));
+        int org = gateway.addSchema("renamed-key", SchemaType.PROTOBUF, schema.formatted("org"));
+        write("renamed", avroKey(user, 0, 8, 5), "user 5");
+        write("renamed", avroKey(org, 0, 8, 5), "org 5");
+        write("renamed", avroKey(org, 0, 8, 6), "org 6");
+        String request = "{'keys':[%s],'topic_names':['renamed']}";
+        List<String> keys = List.of("'{\\'user\\':5}'", "'{\\'org\\':5}'");
+
+        for (String key : keys) {
+            assertThat(post("", request.formatted(key)).body()).contains("is ambiguous");
+        }
+        erase(request.formatted(String.join(",", keys)));
+
+        assertThat(values("renamed")).containsExactly("org 6");
+    }
+
     private static String avroKey(int schemaId, int... payload) {
         ByteBuffer key = ByteBuffer.allocate(5 + payload.length).put((byte) 0).putInt(schemaId);
         IntStream.of(payload).forEach(each -> key.put((byte) each));

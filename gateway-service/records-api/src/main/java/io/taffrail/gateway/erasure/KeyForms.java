@@ -76,9 +76,11 @@ final class KeyForms {
                 }
                 add(stored, ByteBuffer.wrap(form), i);
                 addObject(decoder.text(ByteBuffer.wrap(form), null), i);
-                if (versions.isIdentityComplete(ByteBuffer.wrap(form), null)) {
-                    add(identities, versions.identity(ByteBuffer.wrap(form), null), i);
-                }
+                boolean isComplete = versions.isIdentityComplete(ByteBuffer.wrap(form), null);
+                add(
+                        isComplete ? identities : rounded,
+                        versions.identity(ByteBuffer.wrap(form), null),
+                        i);
             }
             if (keys.isText()) {
                 addObject(UTF_8.encode(text), i);
@@ -161,7 +163,7 @@ final class KeyForms {
 
     private List<Integer> conflict(List<Integer> positions, @Nullable BatchReader record) {
         conflict =
-                "key number %d is ambiguous: topic %s has a key%s that differs from it only in values that a key schema drops or rounds. Name each key as a read returns it, or give its bytes with the key format base64"
+                "key number %d is ambiguous: topic %s has a key%s that differs from it only in values that a key schema drops, renames or rounds. Name each key as a read returns it, or give its bytes with the key format base64"
                         .formatted(
                                 positions.getFirst() + 1,
                                 topic,

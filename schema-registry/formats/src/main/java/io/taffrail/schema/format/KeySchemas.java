@@ -69,13 +69,14 @@ public record KeySchemas(List<Version> versions) {
     }
 
     /**
-     * Whether {@link #toLatest} keeps every value of the key. If it drops a field or rounds a
-     * number, different keys get the same result.
+     * Whether {@link #toLatest} keeps every value of the key in its field. If it drops or renames a
+     * field, or rounds a number, different keys can get the same result.
      */
     public boolean keepsValues(Version writer, byte[] key) {
         byte[] converted = toLatest(writer, key);
         return converted == null
-                || hasAll(versions.getLast().decode(converted), writer.decode(key));
+                || scalars(versions.getLast().decode(converted))
+                        .containsAll(scalars(writer.decode(key)));
     }
 
     /**
@@ -86,34 +87,34 @@ public record KeySchemas(List<Version> versions) {
         int id = SchemaIdPrefix.of(form, 0, form.length);
         Version writer =
                 versions.stream().filter(each -> each.id() == id).findFirst().orElseThrow();
-        return !hasAll(writer.decode(form), given);
+        // The input has several notations for the path of a field.
+        List<Object> kept = new ArrayList<>();
+        scalars(writer.decode(form)).forEach(each -> kept.add(each.value()));
+        return !scalars(given).stream().map(Scalar::value).allMatch(kept::remove);
     }
 
-    private static boolean hasAll(byte @Nullable [] json, byte @Nullable [] wanted) {
-        List<Object> kept = values(json);
-        return values(wanted).stream().allMatch(kept::remove);
-    }
+    private record Scalar(String path, Object value) {}
 
-    /** The scalars, without the names of fields, which versions and notations spell differently. */
-    private static List<Object> values(byte @Nullable [] json) {
+    private static List<Scalar> scalars(byte @Nullable [] json) {
         byte[] text = Objects.requireNonNullElse(json, new byte[0]);
-        List<Object> values = new ArrayList<>();
+        List<Scalar> scalars = new ArrayList<>();
         try (JsonParser parser = JsonMapper.shared().createParser(text)) {
             while (parser.nextToken() instanceof JsonToken token) {
                 if (token.isScalarValue()) {
                     String value = parser.getString();
-                    values.add(
-                            token.isNumeric() || INTEGER.matcher(value).matches()
-                                    ? new BigDecimal(value).stripTrailingZeros()
-                                    : value);
+                    scalars.add(
+                            new Scalar(
+                                    parser.streamReadContext().pathAsPointer().toString(),
+                                    token.isNumeric() || INTEGER.matcher(value).matches()
+                                            ? new BigDecimal(value).stripTrailingZeros()
+                                            : value));
                 }
             }
+            return scalars;
         } catch (JacksonException | NumberFormatException e) {
             // A key can be text without quotes.
-            values.clear();
-            values.add(new String(text, UTF_8));
+            return List.of(new Scalar("", new String(text, UTF_8)));
         }
-        return values;
     }
 
     private static byte @Nullable [] convert(Version writer, Version reader, byte[] key) {
