@@ -36,6 +36,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Targets, filters, headers, rate limits and the routes for support, on a secured node. */
+@Tag("system")
 class WebhookTargetsTest {
 
     private static final String V3 = "/v3/clusters/local";
