@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The requests of one run to a gateway, over one connection. All of them can be repeated. A path
+ * The requests of one run to a gateway, over kept connections. All of them can be repeated. A path
  * without a leading slash is below the cluster's.
  */
 final class Api implements AutoCloseable {

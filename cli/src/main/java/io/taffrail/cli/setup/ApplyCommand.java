@@ -1,6 +1,5 @@
 package io.taffrail.cli.setup;
 
-import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
@@ -70,11 +69,10 @@ public final class ApplyCommand implements Callable<Integer> {
                                             : List.of());
             boolean isApplied =
                     planned.confirm(plan, changes.stream().anyMatch(Change::needsConfirmation));
-            for (Step step : steps) {
-                if (isApplied) {
-                    run(step, problems);
-                }
-                step.changes().forEach(report::print);
+            if (isApplied) {
+                new StepRunner(problems, report::print).run(steps);
+            } else {
+                changes.forEach(report::print);
             }
             report.summarize(changes, planning.unchangedCount());
             return isApplied || steps.isEmpty() ? 0 : EXIT_DIFFERS;
@@ -99,15 +97,5 @@ public final class ApplyCommand implements Callable<Integer> {
                                         each.differences()))
                         .toList(),
                 steps.stream().map(Step::state).toList().toString());
-    }
-
-    private static void run(Step step, Problems problems) throws InterruptedException {
-        try {
-            step.task().run();
-        } catch (Rejection | CommandFailure e) {
-            throw new CommandFailure(
-                    problems.located(step.line(), String.valueOf(e.getMessage()))
-                            + "\nThe earlier changes remain in effect. Apply the file again to continue.");
-        }
     }
 }

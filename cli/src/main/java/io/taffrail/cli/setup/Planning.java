@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Joins the dry runs of all sections into one list of steps. */
 final class Planning {
@@ -103,10 +104,15 @@ final class Planning {
 
     /** Adds a step, unless it would change nothing. */
     void add(int line, Change change, String state, Step.Task task) {
+        add(line, change, state, null, task);
+    }
+
+    /** The same for the queue or webhook of a group. */
+    void add(int line, Change change, String state, @Nullable String group, Step.Task task) {
         if (change.action() == Change.Action.CHANGE && change.differences().isEmpty()) {
             unchangedCount++;
         } else {
-            add(new Step(line, List.of(change), state, task));
+            add(new Step(line, List.of(change), state, group, task));
         }
     }
 

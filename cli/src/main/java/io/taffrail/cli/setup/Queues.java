@@ -74,6 +74,7 @@ final class Queues implements Kind {
                                 : differences,
                         Api.effects(plan)),
                 plan.at("/targets/0").toString(),
+                group,
                 () -> api.send("PUT", path, body));
     }
 

@@ -90,6 +90,7 @@ final class Webhooks implements Kind {
                                 ? GroupSettings.withoutDefaults(differences, defaults(body))
                                 : differences),
                 put.state(),
+                group(topic, name),
                 () -> {
                     if (put.send(planning.api()).has("secret") && !entry.has("secret")) {
                         planning.note(

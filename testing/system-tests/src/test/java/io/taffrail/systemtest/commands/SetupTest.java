@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -505,6 +506,26 @@ class SetupTest {
                 .map(line -> line.split(":")[1])
                 .containsExactly("3", "4", "5");
         assertThat(status("topics/pay-new")).isEqualTo(404);
+    }
+
+    @Test
+    void retentionWaitsForEachOfManyQueuesAndWebhooksOfOneTopic() {
+        List<String> names = IntStream.range(0, 20).mapToObj(i -> "many-" + i).toList();
+        StringBuilder queues = new StringBuilder("queues:\n");
+        StringBuilder webhooks = new StringBuilder("webhooks:\n");
+        for (String name : names) {
+            queues.append("  - {topic: many, group: %s, keep_unread: true}\n".formatted(name));
+            webhooks.append(
+                    "  - {topic: many, name: %s, targets: true, keep_unread: true}\n"
+                            .formatted(name));
+        }
+
+        String output = apply("topics: [{name: many}]\n" + queues + webhooks, "");
+
+        assertThat(output).contains("41 created");
+        assertThat(get("topics/many/configs/retention.groups").path("value").asString().split(","))
+                .hasSize(40)
+                .containsAll(names);
     }
 
     @Test
