@@ -121,7 +121,7 @@ export async function work<V>(
           running.add(done);
         }
       }
-      // Another subscription would recreate the queue, and run all finished jobs again.
+      // A subscription cannot recreate a deleted queue, so reconnecting would not help.
       if (isDeleted && !options.signal?.aborted) throw connection.error;
       if (options.signal?.aborted) {
         // Closing the connection would release the jobs in progress.
