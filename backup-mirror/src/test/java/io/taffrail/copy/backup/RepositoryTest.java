@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -270,6 +271,7 @@ class RepositoryTest {
     }
 
     @Test
+    @Tag("slow")
     void credentialsAreStoredOnlyEncrypted() {
         var credential =
                 new ScramCredential(

@@ -9,6 +9,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ProcessStatusTest {
 
     private static final List<LongFunction<Optional<ProcessStatus>>> SOURCES =

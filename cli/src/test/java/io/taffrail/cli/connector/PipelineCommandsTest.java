@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.cli.Captured;
 import java.io.IOException;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class PipelineCommandsTest {
 
     private static final String SINK = "sink orders postgres://app@db/shop";

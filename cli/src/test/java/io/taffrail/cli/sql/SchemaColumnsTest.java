@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Columns take their types from the newest schema. JSON is written with single quotes here. */
+@Tag("slow")
 class SchemaColumnsTest {
 
     private final SchemaTopic topic = new SchemaTopic();

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Results over topics whose types drift beyond the sample, compared with exact arithmetic. */
+@Tag("slow")
 class SqlExactnessTest {
 
     private final MemoryTopics topics = new MemoryTopics();

@@ -8,9 +8,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One use of a column does not change another. JSON is written with single quotes here. */
+@Tag("slow")
 class SqlStoredValuesTest {
 
     private final MemoryTopics topics = new MemoryTopics();

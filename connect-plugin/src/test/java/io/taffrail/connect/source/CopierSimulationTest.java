@@ -16,11 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.connect.source.SourceRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A source with crashes before and after each commit, whose operator follows every error's advice.
  */
+@Tag("slow")
 class CopierSimulationTest {
 
     private static final List<String> TABLES = List.of("s.busy", "s.plain");

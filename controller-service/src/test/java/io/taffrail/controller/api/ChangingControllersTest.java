@@ -30,9 +30,11 @@ import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that reaches a controller other than the active one, although nothing was restored. */
+@Tag("slow")
 class ChangingControllersTest {
 
     private final LocalMetadataLog log = new LocalMetadataLog(Clock.system(), 1);

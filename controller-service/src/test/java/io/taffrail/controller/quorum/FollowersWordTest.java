@@ -21,6 +21,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A follower must report its log accurately, because the leader commits what a majority reports. A
  * leader that lost its responses resends from its previous position, together with newer entries.
  */
+@Tag("slow")
 class FollowersWordTest {
 
     private static final int FOLLOWER = 1;

@@ -337,6 +337,7 @@ class RebalancePlannerTest {
     }
 
     @Test
+    @Tag("slow")
     void afterGrowingFromOneBrokerEachFailureIsSharedByTheOthers() {
         forSeeds(
                 100,
@@ -400,6 +401,7 @@ class RebalancePlannerTest {
     }
 
     @Test
+    @Tag("slow")
     void aFourthBrokerGetsItsShareWithAtMostAFifthMoreThanTheMinimum() {
         forSeeds(
                 300,

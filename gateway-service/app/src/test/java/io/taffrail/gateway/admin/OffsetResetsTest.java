@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Resets and deletes offsets over HTTP. Each topic has five records in partition 0. */
+@Tag("slow")
 class OffsetResetsTest {
 
     private static final String GROUPS = "/v3/clusters/memory-cluster-id/consumer-groups/";

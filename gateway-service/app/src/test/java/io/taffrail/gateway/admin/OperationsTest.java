@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cluster operations over HTTP. */
+@Tag("slow")
 class OperationsTest {
 
     private static final String CLUSTER = "/v3/clusters/memory-cluster-id";

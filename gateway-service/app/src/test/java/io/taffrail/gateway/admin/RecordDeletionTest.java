@@ -14,11 +14,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Deletes old records over HTTP. Each topic has two partitions, and five records in partition 0.
  */
+@Tag("slow")
 class RecordDeletionTest {
 
     private static final String TOPICS = "/v3/clusters/memory-cluster-id/topics/";

@@ -18,9 +18,11 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transcripts of the v3 produce API, as a stream and as a batch. */
+@Tag("slow")
 class RecordsTest {
 
     private static final String TOPICS = "/v3/clusters/memory-cluster-id/topics/";

@@ -32,11 +32,13 @@ import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lists, describes and aborts transactions, including a hanging one. */
+@Tag("slow")
 class TransactionsTest {
 
     private static final String CLUSTER = "/v3/clusters/memory-cluster-id";

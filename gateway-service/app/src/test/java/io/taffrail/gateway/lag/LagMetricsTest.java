@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lag metrics of groups, which are removed with the group. */
+@Tag("slow")
 class LagMetricsTest {
 
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);

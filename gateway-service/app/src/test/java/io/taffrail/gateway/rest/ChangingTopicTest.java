@@ -26,11 +26,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes to a topic that grows or is recreated during an upload, or before a retry. */
+@Tag("slow")
 class ChangingTopicTest {
     private static final String NDJSON = "application/x-ndjson";
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Every API returns only committed transactional records, unless the client requests uncommitted
  * ones too.
  */
+@Tag("slow")
 class CommittedRecordsTest {
 
     private static final Pattern VALUE = Pattern.compile("\"value\":\"(\\w+)\"");

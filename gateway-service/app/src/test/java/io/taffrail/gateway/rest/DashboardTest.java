@@ -15,9 +15,11 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How the built dashboard is served to a browser. */
+@Tag("slow")
 class DashboardTest {
 
     private static final Pattern SCRIPT = Pattern.compile("src=\"([^\"]*assets/[^\"]+\\.js)\"");

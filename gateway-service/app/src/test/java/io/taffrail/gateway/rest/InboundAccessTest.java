@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who can manage an inbound endpoint, and how long its secrets and permissions last. */
+@Tag("slow")
 class InboundAccessTest {
 
     private static SecuredGateway secured;

@@ -14,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Processing large bodies and pages in chunks does not affect the result. */
+@Tag("slow")
 class LongBodiesTest {
 
     private static final String[] NDJSON = {"Content-Type", "application/x-ndjson"};

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member of a group in {@code retention.groups} does not start after the kept records. */
+@Tag("slow")
 class NamedGroupStartTest {
 
     private static MemoryGateway gateway;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transcripts of both versions of Confluent's REST proxy with schemas. */
+@Tag("slow")
 class ProxySchemasTest {
 
     private static final String AVRO_V2 = "application/vnd.kafka.avro.v2+json";
@@ -173,7 +174,6 @@ class ProxySchemasTest {
     }
 
     @Nested
-    @Tag("slow")
     class Generated extends GeneratedRoundTrips {
         Generated() {
             super(gateway, http);

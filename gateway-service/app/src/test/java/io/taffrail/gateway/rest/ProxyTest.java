@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transcripts of the v2 REST proxy API, and errors that v2 and v3 share. */
+@Tag("slow")
 class ProxyTest {
 
     private static final String CLUSTER = "/v3/clusters/memory-cluster-id";

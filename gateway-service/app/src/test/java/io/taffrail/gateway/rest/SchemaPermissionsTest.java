@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A user who may write to a topic may register its schemas with a record, but not those of other
  * topics.
  */
+@Tag("slow")
 class SchemaPermissionsTest {
 
     private static final String ORDERS = "/v3/clusters/memory-cluster-id/topics/orders/records";

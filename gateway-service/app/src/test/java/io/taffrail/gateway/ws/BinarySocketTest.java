@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Transcripts of {@code bin.v1}, which sends batches as they are stored and everything else as
  * JSON.
  */
+@Tag("slow")
 class BinarySocketTest {
 
     private static final String BIN = "bin.v1.taffrail.io";

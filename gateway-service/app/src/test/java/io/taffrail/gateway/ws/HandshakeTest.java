@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The HTTP handshake of a WebSocket. */
+@Tag("slow")
 class HandshakeTest {
 
     private static MemoryGateway gateway;

@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** WebSockets that watch consumer group lag. */
+@Tag("slow")
 class LagSocketTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();

@@ -24,9 +24,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Where pages, streams and subscriptions start and end. */
+@Tag("slow")
 class ReadBoundsTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static MemoryGateway gateway;

@@ -6,6 +6,7 @@ import io.taffrail.gateway.app.SecuredGateway;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests each command that names a topic or group without credentials, without the permission, and
  * with it.
  */
+@Tag("slow")
 class SocketPermissionsTest {
 
     private static SecuredGateway secured;

@@ -15,11 +15,13 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Sockets and streams close when the permission or password that they were opened with is revoked.
  */
+@Tag("slow")
 class WithdrawnPermissionsTest {
 
     private static final int FORBIDDEN = 4403;

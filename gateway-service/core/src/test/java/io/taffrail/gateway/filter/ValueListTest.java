@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +80,7 @@ class ValueListTest {
     }
 
     @Test
+    @Tag("slow")
     void aListMatchesWhatItsValuesMatchWithEquals() throws Exception {
         long seed = Long.getLong("seed", new Random().nextLong());
         var random = new Random(seed);

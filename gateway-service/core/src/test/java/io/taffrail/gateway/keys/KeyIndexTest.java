@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class KeyIndexTest {
 
     /** Keys with few distinct hashes occupy adjacent slots, which exposes errors in removal. */
     @Test
+    @Tag("slow")
     void itBehavesLikeAMap() {
         long seed = Long.getLong("seed", new Random().nextLong());
         var random = new Random(seed);

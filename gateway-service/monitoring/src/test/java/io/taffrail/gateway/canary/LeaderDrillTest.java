@@ -31,9 +31,11 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failover test on an in-memory cluster, and its report. */
+@Tag("slow")
 class LeaderDrillTest {
 
     private static final int STEADY_MS = 100;

@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -178,6 +179,7 @@ class IdempotentWritesTest {
     }
 
     @Test
+    @Tag("slow")
     void mostOfTheIndexLimitIsUsable() {
         gateways.keyBytesMax = 60_000;
         Gateways.Gateway one = gateways.start(FIRST);

@@ -15,6 +15,7 @@ import io.taffrail.schema.format.RecordCodec.Unions;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -166,6 +167,7 @@ class ProtoCodecTest {
     }
 
     @Test
+    @Tag("slow")
     void smallInputCannotExhaustTheHeapOrTheStack() throws Exception {
         assertThatThrownBy(() ->
                         encode(codec(ORDER), "{\"next\":".repeat(150) + "{}" + "}".repeat(150)))

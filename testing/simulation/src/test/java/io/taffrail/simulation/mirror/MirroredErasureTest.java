@@ -25,11 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A standby follows an erasure, or reports that it cannot. */
+@Tag("slow")
 class MirroredErasureTest {
 
     private static final Limits LIMITS = new Limits(1, 100_000, 0, 0, 10_000, 0, 0, 0);

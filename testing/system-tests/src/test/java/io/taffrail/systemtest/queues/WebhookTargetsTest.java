@@ -178,7 +178,6 @@ class WebhookTargetsTest {
     }
 
     @Test
-    @Tag("smoke")
     void eachTargetGetsOnlyItsKeyWithItsSecretFilterAndHeaders() {
         withTargets("own", QUICK);
         String ada = create("own", "ada", ",'headers':{'Authorization':'Bearer T0KEN'}");

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 
 /** Compares with results of Kafka 4.3.1, which {@code bench/conformance --record} wrote. */
 @Tag("system")
-@Tag("smoke")
 class ConformanceTest {
 
     private static final Path RECORDED = Path.of("src/test/resources/conformance/kafka.txt");

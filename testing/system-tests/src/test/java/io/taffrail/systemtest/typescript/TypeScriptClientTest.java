@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the tests of {@code clients/typescript} that need a gateway. */
 @Tag("system")
-@Tag("smoke")
 class TypeScriptClientTest {
     private static final int SCRIPT_S_MAX = 240;
     private static final String TARGETS = "taffrail.gateway.webhook-targets";

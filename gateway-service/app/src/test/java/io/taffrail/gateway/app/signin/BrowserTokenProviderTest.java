@@ -16,12 +16,14 @@ import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A web page reads and writes its own records with a browser token. */
+@Tag("slow")
 class BrowserTokenProviderTest {
 
     private static final String RECORDS = "/topics/carts/records";

@@ -6,9 +6,11 @@ import io.taffrail.gateway.app.SecuredGateway;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The credentials that a gateway accepts on behalf of Kafka Connect workers. */
+@Tag("slow")
 class ConnectAccessTest {
 
     private static final String PATH = "/ui/v1/connect-access";

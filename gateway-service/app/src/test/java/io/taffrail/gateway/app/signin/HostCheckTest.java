@@ -8,9 +8,11 @@ import io.taffrail.gateway.app.SecuredGateway;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a gateway checks the host name of a request. */
+@Tag("slow")
 class HostCheckTest {
 
     private static final String PAGE = "page.example";

@@ -19,10 +19,12 @@ import java.util.Date;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tokens from an external issuer, validated with Kafka's OAUTHBEARER settings. */
+@Tag("slow")
 class IssuedTokensTest {
 
     private static final String ISSUER = "https://login.example.com";

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Support for web pages, which cannot set headers or see the status of a handshake. */
+@Tag("slow")
 class TokensInBrowsersTest {
     private static final String PAGE = "https://shop.example";
     private static final String PROTOCOL = "json.v1.taffrail.io";

@@ -9,11 +9,13 @@ import io.taffrail.kernel.access.ResourceKind;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscribers share the dashboard's views, but each sees only what it is authorized for. */
+@Tag("slow")
 class LivePermissionsTest {
 
     private static final String TOPICS = "\"topics\",\"params\":{\"limit\":10}";

@@ -11,11 +11,13 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A gateway without a configured worker, beside a server on the worker's port. */
+@Tag("slow")
 class LocalWorkerTest {
 
     private volatile String workersCluster = "";

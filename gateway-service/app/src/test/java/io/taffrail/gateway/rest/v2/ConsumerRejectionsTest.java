@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The requests that the v2 consumer API rejects, with their error codes, and the input that it
  * tolerates.
  */
+@Tag("slow")
 class ConsumerRejectionsTest {
 
     private static MemoryGateway gateway;
