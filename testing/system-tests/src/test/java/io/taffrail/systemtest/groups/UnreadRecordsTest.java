@@ -29,6 +29,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
@@ -439,11 +440,13 @@ class UnreadRecordsTest {
         });
     }
 
-    private static void commit(String group, String topic, long offset) throws Exception {
-        admin.alterConsumerGroupOffsets(
-                        group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)))
-                .all()
-                .get();
+    /** As in Kafka, the coordinator can learn of a new topic after the client. */
+    private static void commit(String group, String topic, long offset) {
+        var offsets = Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset));
+        soon().pollDelay(Duration.ZERO)
+                .ignoreExceptionsMatching(
+                        e -> e.getCause() instanceof UnknownTopicOrPartitionException)
+                .untilAsserted(() -> admin.alterConsumerGroupOffsets(group, offsets).all().get());
     }
 
     private static void purge(String topic, long offset) throws Exception {
