@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
+@Tag("swarm")
+@Tag("copies")
 class RestoredHoldsTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

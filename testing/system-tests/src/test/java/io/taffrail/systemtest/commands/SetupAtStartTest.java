@@ -83,6 +83,8 @@ class SetupAtStartTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("clients")
     void thePytestFixtureWorks() throws IOException {
         save("testing", "python", 0, "conftest.py");
         save("testing", "python", 1, "test_orders.py");
@@ -92,6 +94,8 @@ class SetupAtStartTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("clients")
     void theNodeJsFixtureWorks() throws IOException {
         save("testing", "ts", 0, "taffrail.ts");
         save("testing", "ts", 1, "orders.test.ts");

@@ -141,6 +141,8 @@ class RecoveryPageTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("storage")
     void anUnmountedDiskPreventsStartupUntilItIsAbandoned() throws Exception {
         Path second = directory.resolve("disk2");
         String disks =

@@ -54,6 +54,8 @@ class LargeBatchesTest {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @Test
+    @Tag("swarm")
+    @Tag("load")
     void itsReadersAreRejectedUntilTheHeapIsLarger(@TempDir Path directory) throws Exception {
         try (http;
                 var node = new NodeProcess(directory)) {
@@ -153,6 +155,8 @@ class LargeBatchesTest {
      * A broker with a larger heap than the gateway's can accept such a batch in a compacted topic.
      */
     @Test
+    @Tag("swarm")
+    @Tag("load")
     void aScheduleNamesTheBatchThatStopsIt(@TempDir Path directory) throws Exception {
         try (http;
                 var node = new NodeProcess(directory)) {
@@ -232,6 +236,8 @@ class LargeBatchesTest {
     }
 
     @Test
+    @Tag("swarm")
+    @Tag("load")
     void aKeyInEveryPartitionIsLookedUpWithinTheHeap(@TempDir Path directory) throws Exception {
         try (http;
                 var node = new NodeProcess(directory)) {
