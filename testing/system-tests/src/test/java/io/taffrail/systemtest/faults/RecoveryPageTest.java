@@ -141,8 +141,6 @@ class RecoveryPageTest {
     }
 
     @Test
-    @Tag("swarm")
-    @Tag("storage")
     void anUnmountedDiskPreventsStartupUntilItIsAbandoned() throws Exception {
         Path second = directory.resolve("disk2");
         String disks =
