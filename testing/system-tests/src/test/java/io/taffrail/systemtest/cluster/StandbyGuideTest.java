@@ -106,7 +106,7 @@ class StandbyGuideTest {
         awaitCurrent(standby);
         assertThat(standby.call("GET", USERS, "")).contains("leaver");
         assertThat(standby.run("mirror promote --dry-run " + from(primary)))
-                .contains("would promote 3 topics");
+                .contains("__deliveries.orders", "would promote 4 topics");
         standby.run("mirror promote --force --topics drill");
         standby.call("POST", "/topics/drill/records", "1");
 
@@ -157,7 +157,7 @@ class StandbyGuideTest {
             awaitCurrent(rebuilt);
             standby.run("cluster mode passive");
             assertThat(rebuilt.run("mirror promote " + from(standby)))
-                    .contains("promoted 3 topics");
+                    .contains("__deliveries.orders", "promoted 4 topics");
         }
         assertThat(rebuilt.send("", "POST", inbound, "third").statusCode()).isEqualTo(200);
         soon().until(() -> delivered.contains("third"));
