@@ -94,6 +94,20 @@ class ReleaseCheckTest {
                 .containsPattern("storage .* not run");
     }
 
+    @Test
+    void searchedSeedsSurviveTheNextStep() throws Exception {
+        String searched = "testing/simulation/target";
+        Files.writeString(
+                tree.resolve("target/disks"),
+                "mkdir -p %s && echo 7 a bug >%1$s/known-seeds.txt".formatted(searched));
+        Files.writeString(tree.resolve("target/storage"), "rm -rf " + searched);
+
+        String advice = run("check disks storage | sed -n 's/.*To store them, run: //p'").output();
+
+        assertThat(run(advice).exitCode()).isZero();
+        assertThat(tree.resolve("testing/simulation/known-seeds.txt")).hasContent("7 a bug");
+    }
+
     private Script run(String script) throws Exception {
         return Script.run(tree, Map.of(), "check() { tools/release-check \"$@\"; }; " + script);
     }
