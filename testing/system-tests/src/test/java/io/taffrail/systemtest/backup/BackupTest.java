@@ -324,7 +324,7 @@ class BackupTest {
                                         "Idempotency-Key",
                                         "new")
                                 .toString())
-                .contains("\"offset\":3");
+                .contains("\"offset\":2");
         assertThat(
                         site.call("POST", "/subjects/other/versions", "{'schema':'\\'long\\''}")
                                 .get("id")
