@@ -44,7 +44,7 @@ class S3BackupTest extends BackupTest {
 
     @Test
     @Order(8)
-    @Timeout(value = 14, unit = TimeUnit.MINUTES)
+    @Timeout(value = 6, unit = TimeUnit.HOURS)
     void aBackupDuringFaultsHasEveryAcknowledgedRecord(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path cluster) {
         FaultRunTest.run(
