@@ -24,9 +24,6 @@ final class Backups {
 
     private static final String KEY = "the key of a fault run";
 
-    /** Its records live for seconds, which is less than a round of a backup on a busy machine. */
-    private static final String HELD = "*-" + HeldReader.NAME + "-*";
-
     private final FaultCluster cluster;
     private final Path home;
     private final String target;
@@ -50,7 +47,7 @@ final class Backups {
 
     void begin() {
         beganNs = System.nanoTime();
-        var task = new FutureTask<>(() -> run("backup", "create", target, "--exclude", HELD));
+        var task = new FutureTask<>(() -> run("backup", "create", target));
         running = task;
         Thread.ofVirtual().start(task);
     }

@@ -44,7 +44,7 @@ class S3BackupTest extends BackupTest {
 
     @Test
     @Order(8)
-    @Timeout(value = 6, unit = TimeUnit.HOURS)
+    @Timeout(value = 14, unit = TimeUnit.MINUTES)
     void aBackupDuringFaultsHasEveryAcknowledgedRecord(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path cluster) {
         FaultRunTest.run(
