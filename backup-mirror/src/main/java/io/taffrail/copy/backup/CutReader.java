@@ -37,6 +37,7 @@ final class CutReader {
     private final Logs logs;
     private final BackupOptions options;
     private final Run run;
+    private final Runnable whileWaiting;
     private long searchMs = SEARCH_MS;
 
     /** A topic's records can refer to those of the later kinds. */
@@ -49,11 +50,15 @@ final class CutReader {
         OTHER
     }
 
-    CutReader(Router router, BackupOptions options, Run run) {
+    /**
+     * @param whileWaiting runs after each pause for an open transaction
+     */
+    CutReader(Router router, BackupOptions options, Run run, Runnable whileWaiting) {
         this.router = router;
         this.logs = new Logs(router);
         this.options = options;
         this.run = run;
+        this.whileWaiting = whileWaiting;
     }
 
     Cut read() {
@@ -174,6 +179,7 @@ final class CutReader {
             PartitionRef first = open.keySet().iterator().next();
             LogScan.awaitTransaction(run, first, stable.getOrDefault(first, 0L), waitedMs);
             run.sleep(POLLS.delayMs(polls));
+            whileWaiting.run();
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.taffrail.copy.backup;
 
+import static java.util.function.Predicate.not;
+
 import io.taffrail.copy.Names;
 import io.taffrail.copy.backup.Manifest.GroupOffset;
 import io.taffrail.copy.backup.Manifest.QueueState;
@@ -24,10 +26,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +54,11 @@ final class Snapshot {
     /** Their start has passed their copy before, so they are copied first. */
     private final Set<PartitionRef> overtaken = ConcurrentHashMap.newKeySet();
 
-    /** Why the current round is not consistent, with the remedy. */
-    private final SortedSet<String> conflicts = new ConcurrentSkipListSet<>();
+    /** Those of them that hold no positions, so that their copies may pass the cut's end. */
+    private List<PartitionRef> followed = List.of();
+
+    /** Why the current round is not consistent, and the remedy for each reason. */
+    private final SortedMap<String, String> conflicts = new ConcurrentSkipListMap<>();
 
     private GroupProgress groups;
 
@@ -68,7 +73,7 @@ final class Snapshot {
     Snapshot(Router router, Copies copies, BackupOptions options, Run run) {
         this.router = router;
         this.logs = new Logs(router);
-        this.cuts = new CutReader(router, options, run);
+        this.cuts = new CutReader(router, options, run, this::follow);
         this.copies = copies;
         this.selection = options.topics();
         this.run = run;
@@ -80,15 +85,23 @@ final class Snapshot {
         MetadataImage first = router.metadata().image();
         MetadataImage trusted = first;
         for (int round = 0; round < ROUNDS_MAX; round++) {
+            if (round > 0) {
+                run.progress()
+                        .announce(
+                                "Copying round %d of at most %d, because %s."
+                                        .formatted(round + 1, ROUNDS_MAX, conflicts.firstKey()));
+            }
             conflicts.clear();
             run.progress().begin("reading offsets", 0);
+            follow();
             Cut cut = cuts.read();
             copy(cut);
+            followed = overtaken.stream().filter(not(cut.positions()::contains)).toList();
             MetadataImage schemas = conflicts.isEmpty() ? copySchemas() : MetadataImage.EMPTY;
             MetadataImage after = router.metadata().image();
             if (Collections.disjoint(brokerProcesses(trusted), brokerProcesses(after))) {
                 // They may have returned to a copy of their data.
-                conflicts.add("all brokers were restarted. Retry when they are stable");
+                conflicts.put("all brokers were restarted", "Retry when they are stable");
                 copies.forgetSources();
                 groups = new GroupProgress(logs, run);
                 trusted = after;
@@ -102,8 +115,8 @@ final class Snapshot {
             }
         }
         throw new CopyException(
-                "None of %d rounds copied a consistent state. In the last, %s.",
-                ROUNDS_MAX, conflicts.first());
+                "None of %d rounds copied a consistent state. In the last, %s. %s.",
+                ROUNDS_MAX, conflicts.firstKey(), conflicts.firstEntry().getValue());
     }
 
     private static List<UUID> brokerProcesses(MetadataImage image) {
@@ -113,12 +126,19 @@ final class Snapshot {
                 .toList();
     }
 
+    /** Records can be deleted sooner than a transaction ends, for which the cut waits. */
+    private void follow() {
+        Map<PartitionRef, Long> ends = logs.offsets(followed, Logs.STABLE);
+        run.forEach(ends.entrySet(), end -> copy(end.getKey(), 0, end.getValue()));
+    }
+
     private void copy(Cut cut) {
         cut.late()
                 .forEach(each ->
-                        conflicts.add(
-                                "topic %s was created while the offsets were read. Retry when fewer topics are being created"
-                                        .formatted(each.topic())));
+                        conflicts.put(
+                                "topic %s was created while the offsets were read"
+                                        .formatted(each.topic()),
+                                "Retry when fewer topics are being created"));
         List<PartitionRef> urgent =
                 Stream.concat(
                                 cut.ends().keySet().stream().filter(overtaken::contains),
@@ -154,18 +174,19 @@ final class Snapshot {
     private void checkStart(Cut cut, PartitionRef partition, long startOffset) {
         if (startOffset > cut.startOf(partition)) {
             overtaken.add(partition);
-            conflicts.add(
-                    "records of topic %s were deleted before they were copied. Increase its retention or the interval at which it is purged, such as Kafka Streams' repartition.purge.interval.ms, or leave it out with --exclude"
-                            .formatted(partition.topic()));
+            conflicts.put(
+                    "records of topic %s were deleted before they were copied"
+                            .formatted(partition.topic()),
+                    "Increase its retention or the interval at which it is purged, such as Kafka Streams' repartition.purge.interval.ms, or leave it out with --exclude");
         }
     }
 
     /** A position from after the cut can refer to records that the cut lacks. */
     private void checkEnd(Cut cut, PartitionRef partition, long endOffset) {
         if (endOffset > cut.endOf(partition) && cut.positions().contains(partition)) {
-            conflicts.add(
-                    "topic %s was compacted before it was copied. Increase its min.compaction.lag.ms"
-                            .formatted(partition.topic()));
+            conflicts.put(
+                    "topic %s was compacted before it was copied".formatted(partition.topic()),
+                    "Increase its min.compaction.lag.ms");
         }
     }
 
@@ -208,9 +229,10 @@ final class Snapshot {
         if (scanned.compactedForMs() >= retainedMs
                 && CutReader.isCompacted(image, partition.topic())
                 && copies.discardIfCompacted(partition)) {
-            conflicts.add(
-                    "copying topic %s took longer than its delete.retention.ms of %d, so a deleted key could be restored. Increase that setting"
-                            .formatted(partition.topic(), retainedMs));
+            conflicts.put(
+                    "copying topic %s took longer than its delete.retention.ms of %d, so a deleted key could be restored"
+                            .formatted(partition.topic(), retainedMs),
+                    "Increase that setting");
         }
         return scanned;
     }

@@ -11,9 +11,19 @@ public final class Progress {
     public record Status(String phase, long done, long total, long bytes, String obstacle) {}
 
     private Status status = new Status("", 0, 0, 0, "");
+    private String notice = "";
 
     public synchronized Status status() {
         return status;
+    }
+
+    /** Why work was last repeated, or empty. It outlasts the phases. */
+    public synchronized String notice() {
+        return notice;
+    }
+
+    public synchronized void announce(String newNotice) {
+        notice = newNotice;
     }
 
     public synchronized void begin(String phase, long total) {

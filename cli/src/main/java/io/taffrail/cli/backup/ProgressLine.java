@@ -20,6 +20,7 @@ final class ProgressLine implements AutoCloseable {
     private final boolean isTerminal = Terminal.isStandardError();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private String reportedObstacle = "";
+    private String reportedNotice = "";
 
     private ProgressLine(Progress progress) {
         this.progress = progress;
@@ -38,6 +39,11 @@ final class ProgressLine implements AutoCloseable {
     private void show() {
         Progress.Status status = progress.status();
         String start = isTerminal ? CLEARED_LINE : "";
+        String notice = progress.notice();
+        if (!notice.equals(reportedNotice)) {
+            reportedNotice = notice;
+            System.err.println(start + "taffrail: " + Output.printable(notice));
+        }
         if (!status.obstacle().isEmpty() && !status.obstacle().equals(reportedObstacle)) {
             reportedObstacle = status.obstacle();
             System.err.println(start + "taffrail: " + Output.printable(reportedObstacle) + " …");

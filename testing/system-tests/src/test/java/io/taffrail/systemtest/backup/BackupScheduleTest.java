@@ -43,8 +43,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -216,6 +218,68 @@ class BackupScheduleTest {
 
             assertThat(created.get().warnings()).isEmpty();
         }
+    }
+
+    @Test
+    void aTopicThatIsPurgedSoonerThanTransactionsEndIsCopiedInTheSecondRound() {
+        succeed("topic create purged -p 1");
+        succeed("topic create purged-offsets -p 1 -c cleanup.policy=compact");
+        Properties settings = client();
+        settings.put("transactional.id", "purged");
+        var written = new AtomicLong();
+        try (Admin admin = Admin.create(client());
+                var writer =
+                        new KafkaProducer<>(
+                                settings, new StringSerializer(), new StringSerializer())) {
+            Runnable begin =
+                    () -> {
+                        writer.beginTransaction();
+                        writer.send(new ProducerRecord<>("purged-offsets", "source", "1"));
+                        writer.flush();
+                    };
+            // A record lasts for two of the backup's pauses, and a transaction for six.
+            Sleeper application =
+                    _ -> {
+                        long offset = written.getAndIncrement();
+                        produce("purged", null, "v" + offset, null);
+                        var purge = RecordsToDelete.beforeOffset(Math.max(0, offset - 1));
+                        admin.deleteRecords(Map.of(new TopicPartition("purged", 0), purge))
+                                .all()
+                                .toCompletionStage()
+                                .toCompletableFuture()
+                                .join();
+                        if (offset % 6 == 5) {
+                            writer.commitTransaction();
+                            begin.run();
+                        }
+                    };
+            writer.initTransactions();
+            begin.run();
+            var run = new Run(Clock.system(), application, new Random(0), Limits.of(1, 60_000, 0));
+            var topics = new Selection(List.of("purged", "purged-offsets"), List.of());
+            var options = new BackupOptions(false, topics, null, null);
+
+            new Backup(
+                            connections,
+                            new Repository(new Watched(), run),
+                            Secrets.WITHOUT_KEY,
+                            options,
+                            run)
+                    .create(_ -> {});
+
+            writer.abortTransaction();
+            assertThat(run.progress().notice())
+                    .startsWith(
+                            "Copying round 2 of at most 20, because records of topic purged were deleted");
+        }
+        succeed("restore TARGET --topic purged --as unpurged");
+        List<String> restored = values("unpurged");
+        assertThat(restored)
+                .hasSizeGreaterThan(values("purged").size())
+                .containsExactlyElementsOf(
+                        LongStream.range(written.get() - restored.size(), written.get())
+                                .mapToObj(offset -> "v" + offset)
+                                .toList());
     }
 
     @Test
