@@ -156,8 +156,12 @@ public final class BackupSimulation {
             if (failure == null) {
                 return;
             }
-            if (!failure.isEmpty() && !site.hasFaults() && ++failures > 2) {
-                throw new Violation("a command fails in a healthy cluster: %s", failure);
+            if (!failure.isEmpty() && !site.hasFaults()) {
+                if (++failures > 2) {
+                    throw new Violation("a command fails in a healthy cluster: %s", failure);
+                }
+                // The repair has started the brokers, but they may not have registered yet.
+                site.awaitNodes();
             }
         }
     }

@@ -83,7 +83,7 @@ public final class Site implements AutoCloseable {
         world.controllers().propose(new CreateCluster(), _ -> {});
         world.brokers().forEach(SimBroker::start);
         gateway = new SimCoordinator(world, GATEWAY_ID, new Random(random.nextLong()));
-        runUntil(() -> image().nodes().stream().filter(NodeImage::isActive).count() == brokers + 1);
+        runUntil(this::areNodesActive);
         var router = new Router(connect(), newRun(1_000));
         start(() -> {
             router.metadata();
@@ -101,6 +101,18 @@ public final class Site implements AutoCloseable {
 
     public MetadataImage image() {
         return world.controllers().image();
+    }
+
+    private boolean areNodesActive() {
+        return image().nodes().stream().filter(NodeImage::isActive).count()
+                == world.brokers().size() + 1;
+    }
+
+    /** Blocks a client's thread until the brokers and the gateway are active. */
+    void awaitNodes() {
+        while (!areNodesActive()) {
+            sleeper.sleep(10);
+        }
     }
 
     public NodeAddress gateway() {
