@@ -239,6 +239,73 @@ class ErasuresTest {
         assertThat(values("renamed")).containsExactly("org 6");
     }
 
+    @Test
+    void anOlderVersionsDefaultDoesNotNameAnotherKey() throws Exception {
+        gateway.cluster().addTopic("regions", 1);
+        String schema = "{'type':'record','name':'K','fields':[{'name':'id','type':'int'}%s]}";
+        int[] ids =
+                Stream.of("", regionField(7), regionField(8))
+                        .map(field -> schema.formatted(field).replace('\'', '"'))
+                        .mapToInt(each -> gateway.addSchema("regions-key", each))
+                        .toArray();
+        write("regions", avroKey(ids[0], 2), "none");
+        write("regions", avroKey(ids[2], 2, 14), "seven");
+        write("regions", avroKey(ids[2], 2, 16), "eight");
+        String request = "{'keys':['{\\'id\\':1}'],'topic_names':['regions']}";
+
+        erase(request);
+
+        assertThat(values("regions")).containsExactly("seven");
+        write("regions", avroKey(ids[1], 2, 14), "seven by default");
+        assertThat(post("", request).body()).contains("key number 1 is ambiguous");
+        erase("{'keys':['{\\'id\\':1,\\'region\\':7}'],'topic_names':['regions']}");
+        assertThat(values("regions")).isEmpty();
+    }
+
+    @Test
+    void theDefaultOfADroppedFieldDoesNotNameAnotherKey() throws Exception {
+        gateway.cluster().addTopic("merged", 1);
+        String schema = "{'type':'record','name':'K','fields':[{'name':'id','type':'int'}%s]}";
+        int first =
+                gateway.addSchema(
+                        "merged-key", schema.formatted(regionField(7)).replace('\'', '"'));
+        gateway.addSchema("merged-key", schema.formatted("").replace('\'', '"'));
+        write("merged", avroKey(first, 2, 14), "seven");
+
+        assertThat(post("", "{'keys':['{\\'id\\':1}'],'topic_names':['merged']}").body())
+                .contains("key number 1 is ambiguous");
+    }
+
+    private static String regionField(int byDefault) {
+        return ",{'name':'region','type':'int','default':%d}".formatted(byDefault);
+    }
+
+    @Test
+    void aKeyFromBeforeTheSchemaIsNotRoundedToAnotherKey() throws Exception {
+        gateway.cluster().addTopic("untyped", 1);
+        write("untyped", "key=9007199254740993", "2^53+1");
+        write("untyped", "key=7.0", "seven");
+        gateway.addSchema("untyped-key", "\"double\"");
+
+        assertThat(post("", "{'keys':['9007199254740992'],'topic_names':['untyped']}").body())
+                .contains("key number 1 is ambiguous");
+        erase("{'keys':['7'],'topic_names':['untyped']}");
+
+        assertThat(values("untyped")).containsExactly("2^53+1");
+    }
+
+    @Test
+    void theSpacesInAStringThatLooksLikeJsonMatter() throws Exception {
+        gateway.cluster().addTopic("quoted", 1);
+        int id = gateway.addSchema("quoted-key", "\"string\"");
+        write("quoted", avroKey(id, 6, '[', '1', ']'), "without");
+        write("quoted", avroKey(id, 8, '[', ' ', '1', ']'), "with");
+
+        erase("{'keys':['[1]'],'topic_names':['quoted']}");
+
+        assertThat(values("quoted")).containsExactly("with");
+    }
+
     private static String avroKey(int schemaId, int... payload) {
         ByteBuffer key = ByteBuffer.allocate(5 + payload.length).put((byte) 0).putInt(schemaId);
         IntStream.of(payload).forEach(each -> key.put((byte) each));

@@ -80,9 +80,14 @@ public final class KeyVersions {
     /** Whether the {@link #identity} has every value of the key. Otherwise other keys share it. */
     public boolean isIdentityComplete(ByteBuffer key, @Nullable BatchReader record) {
         var decoder = DataDecoder.ofKeys(schemas, topic);
-        return ids.isEmpty()
-                || !decoder.findWith(headerOf(record), key, false)
-                || versions.keepsValues(version(decoder.schema()), decoder.prefixed(key));
+        if (ids.isEmpty()) {
+            return true;
+        }
+        if (decoder.findWith(headerOf(record), key, false)) {
+            return versions.keepsValues(version(decoder.schema()), decoder.prefixed(key));
+        }
+        byte[] encoded = ofText(key);
+        return encoded == null || !versions.rounds(bytesOf(key), encoded);
     }
 
     /** The identity of a key with a parsed header. Requires at least one version. */
@@ -101,9 +106,13 @@ public final class KeyVersions {
 
     /** Encodes a key that was stored before the topic had a key schema. */
     private byte @Nullable [] ofText(ByteBuffer key) {
-        byte[] text = new byte[key.remaining()];
-        key.get(key.position(), text);
-        return versions.versions().getLast().encode(text, Notation.UNSTATED);
+        return versions.versions().getLast().encode(bytesOf(key), Notation.UNSTATED);
+    }
+
+    private static byte[] bytesOf(ByteBuffer key) {
+        byte[] bytes = new byte[key.remaining()];
+        key.get(key.position(), bytes);
+        return bytes;
     }
 
     private static Version version(KnownSchema known) {

@@ -51,7 +51,7 @@ final class KeyForms {
     /** The spaces and the order of fields do not matter in a key that has a schema. */
     private final Map<JsonNode, List<Integer>> objects = new HashMap<>();
 
-    /** A record with such a form may have been written with the key, or with the rounded one. */
+    /** A record with such a form may have been written with the key, or with another one. */
     private final Map<ByteBuffer, List<Integer>> rounded = new HashMap<>();
 
     private final Set<ByteBuffer> learned = new HashSet<>();
@@ -69,25 +69,32 @@ final class KeyForms {
             for (byte[] form : keys.plainForms(i)) {
                 add(stored, ByteBuffer.wrap(form), i);
             }
-            for (byte[] form : versions.forms(text.getBytes(UTF_8))) {
-                if (versions.rounds(text.getBytes(UTF_8), form)) {
-                    add(rounded, ByteBuffer.wrap(form), i);
-                    continue;
-                }
-                add(stored, ByteBuffer.wrap(form), i);
-                addObject(decoder.text(ByteBuffer.wrap(form), null), i);
-                boolean isComplete = versions.isIdentityComplete(ByteBuffer.wrap(form), null);
-                add(
-                        isComplete ? identities : rounded,
-                        versions.identity(ByteBuffer.wrap(form), null),
-                        i);
-            }
+            addEncodings(text.getBytes(UTF_8), i);
             if (keys.isText()) {
                 addObject(UTF_8.encode(text), i);
             }
             if (keys.format == DataFormat.AUTO) {
                 addNumbers(text, i);
             }
+        }
+    }
+
+    /** The newest encoding defines the key. An older version's default can make another key. */
+    private void addEncodings(byte[] given, int position) {
+        ByteBuffer defined = null;
+        for (byte[] encoded : versions.forms(given)) {
+            ByteBuffer form = ByteBuffer.wrap(encoded);
+            ByteBuffer identity = versions.identity(form, null);
+            boolean isComplete = versions.isIdentityComplete(form, null);
+            if (versions.rounds(given, encoded)
+                    || (defined != null && !(isComplete && identity.equals(defined)))) {
+                add(rounded, form, position);
+                continue;
+            }
+            defined = identity;
+            add(stored, form, position);
+            addObject(decoder.json(form, null), position);
+            add(isComplete ? identities : rounded, identity, position);
         }
     }
 
@@ -140,6 +147,8 @@ final class KeyForms {
             found = stored.get(text);
             if (found == null && !objects.isEmpty()) {
                 found = objects.get(parse(text));
+                // The spaces in a string matter, even if it looks like JSON.
+                found = found != null && text.equals(decoder.json(key, record)) ? found : null;
             }
         }
         if (found == null && !identities.isEmpty()) {
@@ -163,7 +172,7 @@ final class KeyForms {
 
     private List<Integer> conflict(List<Integer> positions, @Nullable BatchReader record) {
         conflict =
-                "key number %d is ambiguous: topic %s has a key%s that differs from it only in values that a key schema drops, renames or rounds. Name each key as a read returns it, or give its bytes with the key format base64"
+                "key number %d is ambiguous: topic %s has a key%s that differs from it only in values that a key schema adds, drops, renames or rounds. Name each key as a read returns it, or give its bytes with the key format base64"
                         .formatted(
                                 positions.getFirst() + 1,
                                 topic,
