@@ -2,6 +2,7 @@ package io.taffrail.cli.setup;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.plan.Effect;
 import java.net.http.HttpClient;
 import java.util.List;
@@ -22,7 +23,10 @@ final class Api implements AutoCloseable {
     /** A new cluster returns this until its coordinators and its registry have loaded. */
     private static final int UNAVAILABLE = 503;
 
-    private static final int ATTEMPTS_MAX = 120;
+    /** The error code of a temporary failure. Confluent-compatible routes have status 500. */
+    private static final int RETRIABLE = 50003;
+
+    private static final long RETRIES_MS_MAX = 30_000;
     private static final long RETRY_MS = 250;
 
     private final GatewayClient gateway;
@@ -41,22 +45,28 @@ final class Api implements AutoCloseable {
         // The latch is never counted down: each wait ends with its timeout or an interrupt.
         var never = new CountDownLatch(1);
         GatewayClient.Response response = gateway.call(client, method, full, body);
-        for (int attempts = 1;
-                response.status() == UNAVAILABLE
-                        && attempts < ATTEMPTS_MAX
-                        && !never.await(RETRY_MS, TimeUnit.MILLISECONDS);
-                attempts++) {
+        long untilMs = Clock.system().stopwatchMs() + RETRIES_MS_MAX;
+        while (isTemporary(response)
+                && Clock.system().stopwatchMs() < untilMs
+                && !never.await(RETRY_MS, TimeUnit.MILLISECONDS)) {
             response = gateway.call(client, method, full, body);
         }
         if (response.reason() instanceof String reason) {
             throw response.status() == UNAUTHENTICATED
-                            || response.status() == UNAVAILABLE
+                            || isTemporary(response)
                             || response.status() < Rejection.INVALID
                     ? new CommandFailure(reason)
-                    : new Rejection(
-                            response.status(), response.body().path("error_code").asInt(0), reason);
+                    : new Rejection(response.status(), errorCodeOf(response), reason);
         }
         return response.body();
+    }
+
+    private static boolean isTemporary(GatewayClient.Response response) {
+        return response.status() == UNAVAILABLE || errorCodeOf(response) == RETRIABLE;
+    }
+
+    private static int errorCodeOf(GatewayClient.Response response) {
+        return response.body().path("error_code").asInt(0);
     }
 
     JsonNode get(String path) throws InterruptedException {
