@@ -110,7 +110,7 @@ final class Snapshot {
                 selection
                         .topicsOf(first)
                         .filter(topic -> cut.last().image().topic(topic.id()) == null)
-                        .forEach(topic -> omit(topic.name(), "it was deleted during the backup"));
+                        .forEach(topic -> onDeleted(topic.name(), cut));
                 return describe(cut, schemas);
             }
         }
@@ -279,6 +279,16 @@ final class Snapshot {
                 groups.offsets(cut.first(), included),
                 groups.queues(included),
                 warnings);
+    }
+
+    private void onDeleted(String topic, Cut cut) {
+        if (cut.last().image().topic(topic) == null) {
+            omit(topic, "it was deleted during the backup");
+        } else {
+            warnings.add(
+                    "Topic %s was recreated during the backup, so its earlier records are not included."
+                            .formatted(topic));
+        }
     }
 
     private void omit(String topic, String reason) {

@@ -283,6 +283,46 @@ class BackupScheduleTest {
     }
 
     @Test
+    void aTopicThatIsRecreatedMeanwhileIsNotReportedAsMissing() {
+        succeed("topic create again -p 1");
+        succeed("topic create again-offsets -p 1 -c cleanup.policy=compact");
+        Properties settings = client();
+        settings.put("transactional.id", "again");
+        try (var writer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            writer.initTransactions();
+            writer.beginTransaction();
+            writer.send(new ProducerRecord<>("again-offsets", "source", "1"));
+            writer.flush();
+            var isRecreated = new AtomicBoolean();
+            Sleeper operator =
+                    _ -> {
+                        if (!isRecreated.getAndSet(true)) {
+                            succeed("topic delete again --yes");
+                            succeed("topic create again -p 1");
+                            writer.commitTransaction();
+                        }
+                    };
+            var run = new Run(Clock.system(), operator, new Random(0), Limits.of(1, 60_000, 0));
+            var topics = new Selection(List.of("again", "again-offsets"), List.of());
+
+            Manifest backup =
+                    new Backup(
+                                    connections,
+                                    new Repository(new Watched(), run),
+                                    Secrets.WITHOUT_KEY,
+                                    new BackupOptions(false, topics, null, null),
+                                    run)
+                            .create(_ -> {});
+
+            assertThat(backup.topics()).extracting(Manifest.Topic::name).contains("again");
+            assertThat(backup.warnings())
+                    .containsExactly(
+                            "Topic again was recreated during the backup, so its earlier records are not included.");
+        }
+    }
+
+    @Test
     void anErasedValueLeavesTheNextBackup() {
         succeed(
                 "topic create users -p 1 -c cleanup.policy=compact -c segment.ms=100 -c min.cleanable.dirty.ratio=0 -c min.compaction.lag.ms=10800000");
