@@ -53,7 +53,7 @@ const scenarios = {
   },
 
   async waiting() {
-    const request = upload();
+    const request = upload("?results=stream");
     for (let i = 0; i < 3; i++) {
       request.write("1\n");
       await once(request, "data");
