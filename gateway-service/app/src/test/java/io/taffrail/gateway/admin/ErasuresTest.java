@@ -306,6 +306,19 @@ class ErasuresTest {
         assertThat(values("quoted")).containsExactly("with");
     }
 
+    @Test
+    void theStringFormatNamesAStringThatIsItselfJson() throws Exception {
+        gateway.cluster().addTopic("literal", 1);
+        int id = gateway.addSchema("literal-key", "[\"null\",\"string\"]");
+        write("literal", avroKey(id, 2, 2, 'a'), "plain");
+        write("literal", avroKey(id, 2, 6, '"', 'a', '"'), "quoted");
+
+        erase(
+                "{'keys':['\\'a\\'','{\\'string\\':\\'a\\'}'],'key_format':'string','topic_names':['literal']}");
+
+        assertThat(values("literal")).containsExactly("plain");
+    }
+
     private static String avroKey(int schemaId, int... payload) {
         ByteBuffer key = ByteBuffer.allocate(5 + payload.length).put((byte) 0).putInt(schemaId);
         IntStream.of(payload).forEach(each -> key.put((byte) each));

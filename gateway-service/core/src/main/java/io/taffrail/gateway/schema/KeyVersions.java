@@ -131,6 +131,10 @@ public final class KeyVersions {
 
     /** The encodings that a key in a path may have, starting with the one for a new record. */
     public List<byte[]> forms(byte[] given) {
-        return ids.isEmpty() ? new ArrayList<>() : versions.forms(given);
+        return forms(given, Notation.UNSTATED);
+    }
+
+    public List<byte[]> forms(byte[] given, Notation notation) {
+        return ids.isEmpty() ? new ArrayList<>() : versions.forms(given, notation);
     }
 }

@@ -13,6 +13,7 @@ import io.taffrail.kernel.metadata.ErasureRequest;
 import io.taffrail.kernel.metadata.KeyDigests;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.ScheduledRecord;
+import io.taffrail.schema.format.InputEncoder.Notation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -82,7 +83,8 @@ final class KeyForms {
     /** The newest encoding defines the key. An older version's default can make another key. */
     private void addEncodings(byte[] given, int position) {
         ByteBuffer defined = null;
-        for (byte[] encoded : versions.forms(given)) {
+        Notation notation = keys.format == DataFormat.STRING ? Notation.STRING : Notation.UNSTATED;
+        for (byte[] encoded : versions.forms(given, notation)) {
             ByteBuffer form = ByteBuffer.wrap(encoded);
             ByteBuffer identity = versions.identity(form, null);
             boolean isComplete = versions.isIdentityComplete(form, null);

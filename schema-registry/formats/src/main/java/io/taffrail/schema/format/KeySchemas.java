@@ -169,10 +169,10 @@ public record KeySchemas(List<Version> versions) {
     }
 
     /** The key encoded with each version that it matches, newest first. */
-    public List<byte[]> forms(byte[] given) {
+    public List<byte[]> forms(byte[] given, Notation notation) {
         List<byte[]> forms = new ArrayList<>();
         for (Version version : versions.reversed()) {
-            byte[] form = version.encode(given, Notation.UNSTATED);
+            byte[] form = version.encode(given, notation);
             if (form != null) {
                 forms.add(form);
             }

@@ -1,5 +1,6 @@
 package io.taffrail.schema.format;
 
+import static io.taffrail.schema.format.InputEncoder.Notation.UNSTATED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,7 +45,8 @@ class KeySchemasTest {
         var versions = new KeySchemas(List.of(new KeySchemas.Version(1, schema)));
         byte[] given = key.getBytes(UTF_8);
 
-        assertThat(versions.rounds(given, versions.forms(given).getFirst())).isEqualTo(isRounded);
+        assertThat(versions.rounds(given, versions.forms(given, UNSTATED).getFirst()))
+                .isEqualTo(isRounded);
     }
 
     @ParameterizedTest
@@ -62,7 +64,8 @@ class KeySchemasTest {
             String older, String latest, String key, boolean isKept) throws InvalidSchema {
         var writer = avro(1, older);
         var versions = new KeySchemas(List.of(writer, avro(2, latest)));
-        byte[] stored = versions.forms("{\"id\":%s}".formatted(key).getBytes(UTF_8)).getLast();
+        byte[] stored =
+                versions.forms("{\"id\":%s}".formatted(key).getBytes(UTF_8), UNSTATED).getLast();
 
         assertThat(versions.keepsValues(writer, stored)).isEqualTo(isKept);
     }
