@@ -44,7 +44,8 @@ final class Api implements AutoCloseable {
         String full = path.startsWith("/") ? path : "/v3/clusters/local/" + path;
         // The latch is never counted down: each wait ends with its timeout or an interrupt.
         var never = new CountDownLatch(1);
-        GatewayClient.Response response = gateway.call(client, method, full, body);
+        GatewayClient.Response first = gateway.call(client, method, full, body);
+        GatewayClient.Response response = first;
         long untilMs = Clock.system().stopwatchMs() + RETRIES_MS_MAX;
         while (isTemporary(response)
                 && Clock.system().stopwatchMs() < untilMs
@@ -52,6 +53,11 @@ final class Api implements AutoCloseable {
             response = gateway.call(client, method, full, body);
         }
         if (response.reason() instanceof String reason) {
+            if (isTemporary(first) && full.contains("?plan_id=")) {
+                // The first attempt's own changes can have outdated the plan.
+                throw new CommandFailure(
+                        "The request may have been applied in whole or in part: " + first.reason());
+            }
             throw response.status() == UNAUTHENTICATED
                             || isTemporary(response)
                             || response.status() < Rejection.INVALID

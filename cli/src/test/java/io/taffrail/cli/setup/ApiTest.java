@@ -41,7 +41,20 @@ class ApiTest {
         assertThat(requests).hasValue(1);
     }
 
+    @Test
+    void aPlanThatItsFirstAttemptHasOutdatedIsNotReportedAsUnapplied() throws Exception {
+        try (Api api = failingOnce(500, 50003, 409)) {
+            assertThatThrownBy(() -> api.send("PUT", "topics?plan_id=1", null))
+                    .hasMessageStartingWith("The request may have been applied");
+        }
+        assertThat(requests).hasValue(2);
+    }
+
     private Api failingOnce(int status, int errorCode) throws IOException {
+        return failingOnce(status, errorCode, 200);
+    }
+
+    private Api failingOnce(int status, int errorCode, int laterStatus) throws IOException {
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext(
                 "/",
@@ -51,7 +64,7 @@ class ApiTest {
                             isFirst
                                     ? "{\"error_code\":%d,\"message\":\"no\"}".formatted(errorCode)
                                     : "{\"topic_name\":\"orders\"}";
-                    exchange.sendResponseHeaders(isFirst ? status : 200, 0);
+                    exchange.sendResponseHeaders(isFirst ? status : laterStatus, 0);
                     exchange.getResponseBody().write(json.getBytes(UTF_8));
                     exchange.close();
                 });
