@@ -210,24 +210,23 @@ final class Snapshot {
         if (GroupProgress.isStoredIn(partition.topic())) {
             return groups.read(partition, startOffset, endOffset);
         }
-        MetadataImage image = router.image();
-        LogScan.Result scanned;
         try {
-            scanned =
-                    copies.copy(
-                            partition,
-                            startOffset,
-                            endOffset,
-                            CutReader.isCompacted(image, partition.topic()));
+            return copyRecords(partition, startOffset, endOffset);
         } catch (Router.TopicDeleted e) {
             deleted.add(partition.topicId());
             return null;
         }
+    }
+
+    private LogScan.Result copyRecords(PartitionRef partition, long startOffset, long endOffset) {
+        MetadataImage image = router.image();
+        boolean isCompacted = CutReader.isCompacted(image, partition.topic());
+        LogScan.Result scanned = copies.copy(partition, startOffset, endOffset, isCompacted);
         long retainedMs =
                 EffectiveConfigs.ofCluster(image)
                         .topicLong(partition.topic(), TopicConfigs.DELETE_RETENTION_MS);
         if (scanned.compactedForMs() >= retainedMs
-                && CutReader.isCompacted(image, partition.topic())
+                && isCompacted
                 && copies.discardIfCompacted(partition)) {
             conflicts.put(
                     "copying topic %s took longer than its delete.retention.ms of %d, so a deleted key could be restored"
