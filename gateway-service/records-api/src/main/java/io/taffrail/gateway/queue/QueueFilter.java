@@ -49,11 +49,18 @@ final class QueueFilter {
         this.group = group;
     }
 
+    boolean hasConditions() {
+        return !settingIn(services.metadata().image()).isEmpty();
+    }
+
+    private String settingIn(MetadataImage image) {
+        return image.configs(ConfigResource.group(group)).getOrDefault(ShareConfigs.FILTER, "");
+    }
+
     /** The group's conditions, or why records cannot be matched against them now. */
     CallResult<RecordFilter> current() {
         MetadataImage image = services.metadata().image();
-        String setting =
-                image.configs(ConfigResource.group(group)).getOrDefault(ShareConfigs.FILTER, "");
+        String setting = settingIn(image);
         Parsed known = parsed;
         if (!known.setting.equals(setting)) {
             known =

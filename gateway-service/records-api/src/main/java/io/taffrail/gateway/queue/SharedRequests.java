@@ -82,6 +82,9 @@ public final class SharedRequests {
 
     /** A request is too short to learn how large its fetch should be. */
     private QueueFilter filter(QueueWorker worker) {
+        if (!worker.filter().hasConditions()) {
+            return worker.filter();
+        }
         if (filters.size() > FILTERS_MAX) {
             filters.clear();
         }
