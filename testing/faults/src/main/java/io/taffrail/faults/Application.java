@@ -25,7 +25,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * An application that sends one request of each kind, with its own topics, groups and ids, and
@@ -247,15 +246,26 @@ final class Application implements AutoCloseable {
         }
     }
 
+    /** Finishes all jobs, because a queue's backlog is kept beyond the retention. */
     private void work(Session http) throws IOException, InterruptedException {
-        JsonNode jobs =
-                FailoverHttpClient.parse(
-                        http.send("POST", queue() + "/receive?limit=200&wait=30s", ""));
-        List<String> receipts = jobs.findValuesAsString("receipt");
+        List<String> receipts = receive(http, "&wait=30s");
         if (receipts.isEmpty()) {
             throw new IOException("no job arrived");
         }
-        http.send("POST", queue() + "/ack", FailoverHttpClient.json(Map.of("receipts", receipts)));
+        while (!receipts.isEmpty()) {
+            http.send(
+                    "POST",
+                    queue() + "/ack",
+                    FailoverHttpClient.json(Map.of("receipts", receipts)));
+            receipts = receive(http, "");
+        }
+    }
+
+    private List<String> receive(Session http, String query)
+            throws IOException, InterruptedException {
+        return FailoverHttpClient.parse(
+                        http.send("POST", queue() + "/receive?limit=200" + query, ""))
+                .findValuesAsString("receipt");
     }
 
     /** The instance is left to expire. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
@@ -27,12 +28,10 @@ final class Views {
      */
     private record View(Node gateway, String path, String part) {
 
-        boolean matches(Predicate<String> expected) {
+        Optional<String> read() {
             return gateway.get(path, TIMEOUT_MS)
                     .map(body -> FailoverHttpClient.parse(body).requiredAt(part))
-                    .map(JsonNode::toString)
-                    .filter(expected)
-                    .isPresent();
+                    .map(JsonNode::toString);
         }
     }
 
@@ -103,20 +102,21 @@ final class Views {
         long deadlineNs = System.nanoTime() + WITHIN.toNanos();
         while (!outdated.isEmpty() && System.nanoTime() - deadlineNs < 0) {
             Clients.sleep(POLL_NS);
-            outdated.removeIf(each -> each.matches(expected));
+            outdated.removeIf(each -> each.read().filter(expected).isPresent());
         }
         for (View each : outdated) {
             context.load()
                     .result()
                     .add(
                             Violation.OUTDATED_VIEW,
-                            "%s of %s %s %s after %d s"
+                            "%s of %s %s %s after %d s: %s"
                                     .formatted(
                                             each.path(),
                                             each.gateway().name(),
                                             otherwise,
                                             name,
-                                            WITHIN.toSeconds()),
+                                            WITHIN.toSeconds(),
+                                            each.read().orElse("no response")),
                             System.nanoTime());
         }
     }
