@@ -34,7 +34,10 @@ final class HeapClasses {
                             "io.taffrail.gateway.clusterclient.kafka.LeaderTurns$",
                             "io.taffrail.gateway.clusterclient.kafka.QueueAddress"),
                     // RecentRebalances keeps 50 of the last 20 minutes for each of a few groups.
-                    new Cache(200, "io.taffrail.gateway.coordinator.group.RecentRebalances$"),
+                    new Cache(
+                            200,
+                            "io.taffrail.gateway.coordinator.group.RecentRebalances$",
+                            "io.taffrail.kernel.runtime.Moment"),
                     // TargetAttempts keeps 20 for each of 248 targets, and AttemptLog 100.
                     new Cache(
                             5_100,

@@ -40,7 +40,8 @@ final class Views {
 
     Views(FaultContext context) {
         this.context = context;
-        this.name = "viewed-" + Long.toHexString(context.random().nextLong());
+        // The health lists only five problems of groups, and sorts those of one kind by name.
+        this.name = "appearing-" + Long.toHexString(context.random().nextLong());
     }
 
     /**
