@@ -68,6 +68,8 @@ final class SocketTransport implements Transport {
     private final ChannelGroup sockets =
             new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
+    private final SharedPool unlimited = SharedPool.unlimited();
+
     private volatile boolean isClosed;
 
     private record Key(NodeAddress address, Lane lane) {}
@@ -287,7 +289,7 @@ final class SocketTransport implements Transport {
         SharedPool pool =
                 purpose.servesReaders()
                         ? NodeMemory.OF_PROCESS.pool(NodeMemory.Use.ARRIVING_RECORDS)
-                        : SharedPool.unlimited();
+                        : unlimited;
         // The requests that are queued together share a system call.
         channel.pipeline()
                 .addLast(
