@@ -33,17 +33,6 @@ final class HeapClasses {
                             11_000,
                             "io.taffrail.gateway.clusterclient.kafka.LeaderTurns$",
                             "io.taffrail.gateway.clusterclient.kafka.QueueAddress"),
-                    // RecentRebalances keeps 50 of the last 20 minutes for each of a few groups.
-                    new Cache(
-                            200,
-                            "io.taffrail.gateway.coordinator.group.RecentRebalances$",
-                            "io.taffrail.kernel.runtime.Moment"),
-                    // TargetAttempts keeps 20 for each of 248 targets, and AttemptLog 100.
-                    new Cache(
-                            5_100,
-                            "io.taffrail.gateway.delivery.Attempt",
-                            "io.taffrail.gateway.delivery.WebhookRecordId",
-                            "io.taffrail.gateway.webhook.TargetAttempts$"),
                     // ShareSessions watches the 8 queue connections of each gateway, and consumers.
                     new Cache(32, "io.taffrail.broker.queue.api.ShareSessions$$Lambda"),
                     // IndexFile keeps 512 pages, beside those that it is reading.
