@@ -2,7 +2,6 @@ package io.taffrail.cli.setup;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
-import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.plan.Effect;
 import java.net.http.HttpClient;
 import java.util.List;
@@ -26,7 +25,7 @@ final class Api implements AutoCloseable {
     /** The error code of a temporary failure. Confluent-compatible routes have status 500. */
     private static final int RETRIABLE = 50003;
 
-    private static final long RETRIES_MS_MAX = 30_000;
+    private static final long RETRIES_NS_MAX = TimeUnit.SECONDS.toNanos(30);
     private static final long RETRY_MS = 250;
 
     private final GatewayClient gateway;
@@ -46,9 +45,9 @@ final class Api implements AutoCloseable {
         var never = new CountDownLatch(1);
         GatewayClient.Response first = gateway.call(client, method, full, body);
         GatewayClient.Response response = first;
-        long untilMs = Clock.system().stopwatchMs() + RETRIES_MS_MAX;
+        long startedNs = System.nanoTime();
         while (isTemporary(response)
-                && Clock.system().stopwatchMs() < untilMs
+                && System.nanoTime() - startedNs < RETRIES_NS_MAX
                 && !never.await(RETRY_MS, TimeUnit.MILLISECONDS)) {
             response = gateway.call(client, method, full, body);
         }
