@@ -198,13 +198,23 @@ final class Application implements AutoCloseable {
                     "a table read",
                     () -> http.send("GET", "/topics/" + table() + "/table/key", ""));
             attempt("an event stream", () -> http.awaitEvent(topic() + "/sse?from=earliest"));
-            attempt("a WebSocket group", () -> http.awaitFrame(name, name + "-socket"));
+            subscribe(http);
             attempt("a scheduled record", () -> schedule(http));
             attempt("a queue job", () -> work(http));
             attempt("a REST consumer", () -> poll(http));
             attempt("a schema", () -> http.send("POST", subject() + "/versions", SCHEMA));
             for (String page : List.of("/v3/clusters/local/consumer-groups", "/ui/v1/overview")) {
                 attempt("a list", () -> http.send("GET", page, ""));
+            }
+        }
+    }
+
+    /** Each subscription rebalances the group of its sockets at least once. */
+    void rebalance(String gateway, int times) {
+        try (var http = new Session(gateway)) {
+            for (int i = 0; i < times; i++) {
+                attempt("a POST", () -> http.send("POST", topic() + "/records", "1"));
+                subscribe(http);
             }
         }
     }
@@ -217,6 +227,10 @@ final class Application implements AutoCloseable {
                 threads.execute(() -> IntStream.range(0, rounds).forEach(_ -> write(http)));
             }
         }
+    }
+
+    private void subscribe(Session http) {
+        attempt("a WebSocket group", () -> http.awaitFrame(name, name + "-socket"));
     }
 
     private void write(Session http) {

@@ -43,6 +43,9 @@ final class Life {
     private static final int RUSH_CONNECTIONS = 24;
     private static final int RUSH_ROUNDS = 4;
 
+    /** A gateway keeps this many rebalances of each group. */
+    private static final int REBALANCES_KEPT = 50;
+
     private final List<Map<Measure, Long>> censuses = new ArrayList<>();
     private @Nullable Application resident;
     private int week;
@@ -125,6 +128,9 @@ final class Life {
     }
 
     private void age(FaultContext context, int weeks) throws IOException, InterruptedException {
+        // The weeks alone would fill these histories so slowly that they look like leaks.
+        resident(context).rebalance(context.gateway().url(), REBALANCES_KEPT);
+        context.load().readers().fillAttempts(context.load());
         while (censuses.size() < weeks) {
             passWeek(context, this::takeCensus);
         }

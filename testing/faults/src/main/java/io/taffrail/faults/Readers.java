@@ -188,6 +188,12 @@ final class Readers implements AutoCloseable {
         }
     }
 
+    void fillAttempts(RecordedLoad load) {
+        if (targets != null) {
+            targets.fillAttempts(load);
+        }
+    }
+
     void stop() throws InterruptedException {
         soleMember.stopAndJoin();
         clients.stopAndJoin();

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
@@ -21,9 +22,14 @@ final class TargetReceiver {
     private static final Pattern KEY = Pattern.compile("key-[0-%d]-\\d+".formatted(PARTITIONS - 1));
     private static final long SECOND_NS = 1_000_000_000;
 
+    /** A gateway keeps this many failures of each target, and as many successes. */
+    private static final int ATTEMPTS_KEPT = 10;
+
     private final RecordedTopic topic;
     private final URI url;
     private final FailoverHttpClient http;
+    private final Map<String, Integer> requestsWhileFilling = new ConcurrentHashMap<>();
+    private volatile boolean isFilling;
 
     TargetReceiver(RecordedTopic topic, URI url, FailoverHttpClient http) {
         this.topic = topic;
@@ -67,6 +73,27 @@ final class TargetReceiver {
         }
     }
 
+    /** Gives every key that is in use as many failures and successes as its gateway keeps. */
+    void fillAttempts(RecordedLoad load) {
+        isFilling = true;
+        load.fill(ATTEMPTS_KEPT * KafkaWriter.KEYS, 0);
+        int keys = Math.min(topic.partitionCount(), PARTITIONS) * KafkaWriter.KEYS;
+        FaultCluster.await(
+                "the attempts of all targets",
+                () ->
+                        requestsWhileFilling.values().stream()
+                                        .filter(requests -> requests >= 2 * ATTEMPTS_KEPT)
+                                        .count()
+                                >= keys);
+        isFilling = false;
+    }
+
+    private boolean fails(String key) {
+        return isFilling
+                ? requestsWhileFilling.merge(key, 1, Integer::sum) <= ATTEMPTS_KEPT
+                : Math.floorMod(System.nanoTime() / SECOND_NS + key.hashCode(), 10) == 0;
+    }
+
     private static String key(int number) {
         return "key-%d-%d".formatted(number % PARTITIONS, number / PARTITIONS % KafkaWriter.KEYS);
     }
@@ -85,7 +112,7 @@ final class TargetReceiver {
             String key = exchange.getRequestURI().getPath().substring(context().length());
             String body =
                     new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            if (Math.floorMod(System.nanoTime() / SECOND_NS + key.hashCode(), 10) == 0) {
+            if (fails(key)) {
                 exchange.sendResponseHeaders(500, -1);
                 return;
             }
