@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -49,11 +50,20 @@ public final class SocketConnections implements Connections {
     private static final long RESPONSE_MS = 45_000;
     private static final long POLL_MS = 1_000;
 
+    /**
+     * A socket that has been unused for longer is replaced, because its peer may have vanished.
+     * This is below {@link #RESPONSE_MS}, so that the threads do not time out one after another.
+     */
+    private static final long IDLE_MS = 30_000;
+
     private final AdminClientConfig config;
     private final String clientId;
-    private final Map<Thread, Selector> selectors = new HashMap<>();
+    private final LongSupplier stopwatchMs;
+    private final Map<Thread, Sockets> byThread = new HashMap<>();
 
     private boolean isClosed;
+
+    private record Sockets(Selector selector, Map<NodeAddress, Long> usedMs) {}
 
     /** The connections of a backup or a restore. */
     public SocketConnections(Properties settings) {
@@ -64,7 +74,12 @@ public final class SocketConnections implements Connections {
      * @param settings those of a Kafka client
      */
     public SocketConnections(Properties settings, String clientId) {
+        this(settings, clientId, Time.SYSTEM::hiResClockMs);
+    }
+
+    SocketConnections(Properties settings, String clientId, LongSupplier stopwatchMs) {
         this.clientId = clientId;
+        this.stopwatchMs = stopwatchMs;
         TokenEndpoints.allow(settings);
         config = new AdminClientConfig(settings);
         try {
@@ -91,26 +106,34 @@ public final class SocketConnections implements Connections {
 
     @Override
     public ApiMessage send(NodeAddress node, ApiMessage request, short version) throws IOException {
-        Selector selector = selector();
+        Sockets sockets = sockets();
+        Selector selector = sockets.selector();
+        if (sockets.usedMs().remove(node) instanceof Long usedMs
+                && stopwatchMs.getAsLong() - usedMs > IDLE_MS) {
+            selector.close(node.toString());
+        }
         try {
             if (request instanceof ExportMetadataRequest) {
                 requireBackups(selector, node);
             }
-            return send(selector, node, request, version);
+            ApiMessage response = send(selector, node, request, version);
+            sockets.usedMs().put(node, stopwatchMs.getAsLong());
+            return response;
         } catch (IOException | RuntimeException e) {
             selector.close(node.toString());
             throw e;
         }
     }
 
-    private synchronized Selector selector() {
+    private synchronized Sockets sockets() {
         if (isClosed) {
             throw new CopyException("The operation was cancelled.");
         }
-        for (Thread ended : selectors.keySet().stream().filter(each -> !each.isAlive()).toList()) {
-            Objects.requireNonNull(selectors.remove(ended)).close();
+        for (Thread ended : byThread.keySet().stream().filter(each -> !each.isAlive()).toList()) {
+            Objects.requireNonNull(byThread.remove(ended)).selector().close();
         }
-        return selectors.computeIfAbsent(Thread.currentThread(), _ -> newSelector());
+        return byThread.computeIfAbsent(
+                Thread.currentThread(), _ -> new Sockets(newSelector(), new HashMap<>()));
     }
 
     /** A broker closes the connection for an API that it does not know, without saying why. */
@@ -195,11 +218,11 @@ public final class SocketConnections implements Connections {
         return api.responses().read(in, version);
     }
 
-    private static void await(Selector selector, String id, long timeoutMs, BooleanSupplier isDone)
+    private void await(Selector selector, String id, long timeoutMs, BooleanSupplier isDone)
             throws IOException {
-        long untilMs = Time.SYSTEM.hiResClockMs() + timeoutMs;
+        long untilMs = stopwatchMs.getAsLong() + timeoutMs;
         while (!isDone.getAsBoolean()) {
-            if (Time.SYSTEM.hiResClockMs() > untilMs || Thread.currentThread().isInterrupted()) {
+            if (stopwatchMs.getAsLong() > untilMs || Thread.currentThread().isInterrupted()) {
                 throw new IOException(id + " did not respond within " + timeoutMs + " ms");
             }
             selector.poll(POLL_MS);
@@ -225,7 +248,7 @@ public final class SocketConnections implements Connections {
     @Override
     public synchronized void close() {
         isClosed = true;
-        selectors.values().forEach(Selector::close);
-        selectors.clear();
+        byThread.values().forEach(each -> each.selector().close());
+        byThread.clear();
     }
 }
