@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.ws.SocketProbe;
+import io.taffrail.protocol.api.WireIds;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,10 +17,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.GZIPInputStream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Transcripts of the reads: pages, long polls, lines and events. */
 class ReadEndpointTest {
@@ -273,6 +279,54 @@ class ReadEndpointTest {
             assertThat(events.readLine()).contains("\"from\":1,\"to\":3");
             assertThat(next(events, "id: ")).isEqualTo("id: " + gateway.inToken("gone") + ":0=4");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "overtaken-first, records?from=earliest",
+        "overtaken-last, records?from=-3",
+        "overtaken-since, records?from=2001-01-01T00:00:00Z",
+        "overtaken-ordered, records?order=time",
+        "overtaken-partition, partitions/0/records"
+    })
+    void aPageStartsAfterRecordsThatAreDeletedBeforeItsFetch(String topic, String path)
+            throws Exception {
+        addTopic(topic, 4);
+        deleteAtNextFetch(topic, 3);
+
+        var page = http.get("/topics/" + topic + "/" + path);
+
+        assertThat(page.statusCode()).as(page.body()).isEqualTo(200);
+        assertThat(page.body()).containsOnlyOnce("\"offset\":").contains("\"offset\":3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "passed-token, records?from=passed-token:0=1",
+        "passed-offset, partitions/0/records?offset=1"
+    })
+    void aPageReportsADeletedPosition(String topic, String path) throws Exception {
+        addTopic(topic, 4);
+        deleteAtNextFetch(topic, 3);
+
+        assertThat(http.get("/topics/" + topic + "/" + path).statusCode()).isEqualTo(416);
+    }
+
+    private static void deleteAtNextFetch(String topic, long offset) {
+        Uuid id = WireIds.wire(gateway.cluster().image().topic(topic).id());
+        var isDue = new AtomicBoolean(true);
+        gateway.cluster()
+                .intercept(
+                        FetchRequestData.class,
+                        (request, onward) -> {
+                            if (request.topics().stream()
+                                            .anyMatch(each -> each.topicId().equals(id))
+                                    && isDue.getAndSet(false)) {
+                                gateway.cluster()
+                                        .deleteRecordsBefore(HttpProbe.partition(topic), offset);
+                            }
+                            return onward.get();
+                        });
     }
 
     @Test

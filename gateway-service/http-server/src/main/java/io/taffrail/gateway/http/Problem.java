@@ -41,6 +41,8 @@ public record Problem(
     /** The v3 API has a single code for both. */
     public static final int UNKNOWN_TOPIC_PARTITION = 40403;
 
+    public static final int OFFSET_OUT_OF_RANGE = 41601;
+
     /** A request that the cluster cannot handle now. */
     public static final int RETRIABLE = 50003;
 
@@ -129,7 +131,7 @@ public record Problem(
             case OFFSET_OUT_OF_RANGE ->
                     new Problem(
                             416,
-                            41601,
+                            OFFSET_OUT_OF_RANGE,
                             "offset-out-of-range",
                             "Offset out of range",
                             detail,

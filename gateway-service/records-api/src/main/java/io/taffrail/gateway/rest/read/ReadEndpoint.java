@@ -45,6 +45,7 @@ public final class ReadEndpoint {
     private static final int WAIT_MS_MAX = 60_000;
     private static final int BYTES_DEFAULT = 8 * 1024 * 1024;
     private static final int BYTES_MAX = 64 * 1024 * 1024;
+    private static final int STARTS_MAX = 5;
 
     private final Subscriptions subscriptions;
     private final GroupServices groups;
@@ -55,6 +56,11 @@ public final class ReadEndpoint {
     private final SearchEndpoint searches;
     private final AckEndpoint acks;
     private final Clock clock;
+
+    /** Looks up the start of a page, and sends the page. */
+    private interface Page {
+        void send() throws IOException, InterruptedException;
+    }
 
     public ReadEndpoint(
             Subscriptions subscriptions,
@@ -91,7 +97,43 @@ public final class ReadEndpoint {
             lines(call, topics);
         } else if (SearchEndpoint.isSearch(call)) {
             searches.page(call, topics, limit(call));
-        } else if (call.accepts("application/vnd.kafka")) {
+        } else {
+            fromRemainingRecords(call, () -> pageAsAccepted(call, topics));
+        }
+    }
+
+    /**
+     * Retention can delete the first record between the lookup of the start and the fetch. That is
+     * no error unless the reader has a position, so the page starts again.
+     */
+    private void fromRemainingRecords(HttpCall call, Page page)
+            throws IOException, InterruptedException {
+        for (int starts = 1; ; starts++) {
+            try {
+                page.send();
+                return;
+            } catch (ProblemException e) {
+                if (e.problem().errorCode() != Problem.OFFSET_OUT_OF_RANGE || hasPosition(call)) {
+                    throw e;
+                }
+                if (starts == STARTS_MAX) {
+                    throw new ProblemException(Problem.overloaded(RecordPages.DELETED_MEANWHILE));
+                }
+            }
+        }
+    }
+
+    /** A reader at the end has one too: a later start would skip records that it waits for. */
+    private boolean hasPosition(HttpCall call) {
+        return switch (SubscribeQuery.from(call, "earliest", clock.nowMs())) {
+            case StartPosition.Earliest _, StartPosition.Last _, StartPosition.Since _ -> false;
+            case StartPosition.At _, StartPosition.Latest _, StartPosition.Table _ -> true;
+        };
+    }
+
+    private void pageAsAccepted(HttpCall call, String topics)
+            throws IOException, InterruptedException {
+        if (call.accepts("application/vnd.kafka")) {
             proxyArray(
                     call,
                     positions(call, topics, SubscribeQuery.partitions(call)),
@@ -238,17 +280,17 @@ public final class ReadEndpoint {
     /** Sends the bare array of the REST proxy v2 API. */
     public void partitionRecords(HttpCall call, String topic, int partition)
             throws IOException, InterruptedException {
-        String offset = call.query("offset");
-        ResumeToken positions;
-        if (offset == null) {
-            positions = positions(call, topic, List.of(partition));
+        int waitMs = call.number("timeout", 1000, 0, WAIT_MS_MAX);
+        if (call.query("offset") == null) {
+            fromRemainingRecords(
+                    call,
+                    () -> proxyArray(call, positions(call, topic, List.of(partition)), waitMs));
         } else {
             var key = new TopicPartition(topic, partition);
             long at = call.longNumber("offset", 0, 0, Long.MAX_VALUE);
             requirePartition(call, topic, partition);
-            positions = new ResumeToken(Map.of(key, at)).in(subscriptions.image());
+            proxyArray(call, new ResumeToken(Map.of(key, at)).in(subscriptions.image()), waitMs);
         }
-        proxyArray(call, positions, call.number("timeout", 1000, 0, WAIT_MS_MAX));
     }
 
     private void proxyArray(HttpCall call, ResumeToken positions, int waitMs)

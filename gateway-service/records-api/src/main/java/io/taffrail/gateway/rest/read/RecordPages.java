@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordPages {
 
+    static final String DELETED_MEANWHILE =
+            "records were deleted while the page was being read: request it again";
+
     /** A page up to about this size is buffered completely. */
     private static final int HELD_BYTES = 1024 * 1024;
 
@@ -149,9 +152,7 @@ final class RecordPages {
             }
             long[] starts = boundaries.build().toArray();
             if (starts.length != order.length + 1) {
-                throw new ProblemException(
-                        Problem.overloaded(
-                                "records were deleted while the page was being read: request it again"));
+                throw new ProblemException(Problem.overloaded(DELETED_MEANWHILE));
             }
             new PageWriter(call, form)
                     .writeLastPart(
