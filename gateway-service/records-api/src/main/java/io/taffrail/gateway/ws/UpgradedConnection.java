@@ -15,6 +15,7 @@ final class UpgradedConnection implements RawConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(UpgradedConnection.class);
 
     private final RawConnection connection;
+    private final OpeningOutput output;
     private final Socket socket;
     private final WebSocketFrameReader reader;
     private final OpenSockets sockets;
@@ -24,10 +25,12 @@ final class UpgradedConnection implements RawConnection.Listener {
 
     private UpgradedConnection(
             RawConnection connection,
+            OpeningOutput output,
             Socket socket,
             WebSocketFrameReader reader,
             OpenSockets sockets) {
         this.connection = connection;
+        this.output = output;
         this.socket = socket;
         this.reader = reader;
         this.sockets = sockets;
@@ -38,8 +41,8 @@ final class UpgradedConnection implements RawConnection.Listener {
             Function<Socket, Session> newSession,
             OpenSockets sockets,
             SocketServices services) {
-        var socket =
-                new Socket(new ConnectionOutput(connection), sockets.context(services.clock()));
+        var output = new OpeningOutput(new ConnectionOutput(connection), services.clock());
+        var socket = new Socket(output, sockets.context(services.clock()));
         Session session = newSession.apply(socket);
         socket.onWritable(session::onWritable);
         var reader =
@@ -47,7 +50,7 @@ final class UpgradedConnection implements RawConnection.Listener {
                         services.limits().messageBytesMax(),
                         services.pipeline().bodies(),
                         new MessageDispatcher(socket, session));
-        var upgraded = new UpgradedConnection(connection, socket, reader, sockets);
+        var upgraded = new UpgradedConnection(connection, output, socket, reader, sockets);
         try {
             connection.flush(services.limits().inactivityMsMax());
         } catch (IOException e) {
@@ -73,6 +76,9 @@ final class UpgradedConnection implements RawConnection.Listener {
                 ByteBuffer input = connection.read();
                 if (input == null) {
                     return Next.READ;
+                }
+                if (output.onInput()) {
+                    socket.drain();
                 }
                 int from = input.arrayOffset();
                 if (!take(input.array(), from, from + input.limit())) {
