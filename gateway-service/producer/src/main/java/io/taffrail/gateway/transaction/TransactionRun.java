@@ -8,6 +8,7 @@ import io.taffrail.gateway.transaction.TransactionFailure.Kind;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,9 @@ final class TransactionRun {
     private boolean isAbandoned;
     private boolean isEnded;
     private @Nullable TransactionFailure failure;
+
+    /** It holds the records, whose memory is given to others when the transaction ends. */
+    private Loop.@Nullable Timer timer;
 
     /**
      * Supplies the records that are written last, because they contain the positions of all others.
@@ -153,7 +157,7 @@ final class TransactionRun {
             sendLast();
             return;
         }
-        ports.loop().schedule(RETRY_WINDOW_MS, this::watch);
+        setTimer(RETRY_WINDOW_MS, this::watch);
         // An offset without a member is rejected if its input was processed, which is common.
         boolean mayBeRepeated =
                 work.nextOffsets().keySet().stream().anyMatch(each -> !each.isMember());
@@ -199,7 +203,7 @@ final class TransactionRun {
                 return;
             }
         }
-        ports.loop().schedule(RETRY_WINDOW_MS, this::watch);
+        setTimer(RETRY_WINDOW_MS, this::watch);
     }
 
     private void send(PartitionRecords part, int batch) {
@@ -259,7 +263,7 @@ final class TransactionRun {
     private void confirm() {
         last.confirm(this::decide);
         if (!isDecided) {
-            ports.loop().schedule(ports.limits().requestTimeoutMs(), () -> decide(false));
+            setTimer(ports.limits().requestTimeoutMs(), () -> decide(false));
         }
     }
 
@@ -391,7 +395,19 @@ final class TransactionRun {
                 });
     }
 
+    private void setTimer(long delayMs, Runnable task) {
+        cancelTimer();
+        timer = ports.loop().schedule(delayMs, task);
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+
     private void end(TransactionEnd how) {
+        cancelTimer();
         if (!isEnded) {
             isEnded = true;
             onEnd.accept(how);
