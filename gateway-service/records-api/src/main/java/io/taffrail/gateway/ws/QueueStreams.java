@@ -66,6 +66,8 @@ final class QueueStreams {
         String id = command.id();
         var stream = new QueueStream(socket, services, caller, command, worker);
         running.put(id, stream);
+        // The pong lifts the limit on a new socket's output.
+        socket.beginSubscription(false);
         send(
                 ServerFrames.begin("subscribed", id)
                         .ascii(",\"group\":")
