@@ -15,6 +15,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -667,6 +668,16 @@ class QueueApiTest {
     }
 
     @Test
+    void aNewSocketIsPingedBeforeAJobExceedsItsOpeningLimit() {
+        String job = "x".repeat(50_000);
+        var worker = new Frames(topic("large", job) + "/ws");
+
+        assertThat(fields(worker.next("records").get("records"), "value")).containsExactly(job);
+        assertThat(worker.framesBeforePing).isCompletedWithValue(0);
+        worker.socket.abort();
+    }
+
+    @Test
     void aMultiplexedSubscriptionFollowsItsCreditAndRefillsExpiredSlots() {
         String queue = topic("credit", "0", "1");
         var worker = new Frames("/ws");
@@ -717,6 +728,7 @@ class QueueApiTest {
 
     private static final class Frames implements WebSocket.Listener {
         final WebSocket socket;
+        final CompletableFuture<Integer> framesBeforePing = new CompletableFuture<>();
         private final ConcurrentLinkedQueue<JsonNode> received = new ConcurrentLinkedQueue<>();
         private final StringBuilder partial = new StringBuilder();
 
@@ -750,6 +762,13 @@ class QueueApiTest {
 
         private static boolean hasType(JsonNode frame, String type) {
             return frame.get("type").asString().equals(type);
+        }
+
+        @Override
+        public CompletionStage<?> onPing(WebSocket from, ByteBuffer payload) {
+            framesBeforePing.complete(received.size());
+            from.request(1);
+            return null;
         }
 
         @Override
