@@ -670,7 +670,7 @@ class QueueApiTest {
     @Test
     void aNewSocketIsPingedBeforeAJobExceedsItsOpeningLimit() {
         String job = "x".repeat(50_000);
-        var worker = new Frames(topic("large", job) + "/ws");
+        var worker = new Frames(topic("opening", job) + "/ws");
 
         assertThat(fields(worker.next("records").get("records"), "value")).containsExactly(job);
         assertThat(worker.framesBeforePing).isCompletedWithValue(0);
