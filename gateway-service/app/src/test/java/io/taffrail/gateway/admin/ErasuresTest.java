@@ -319,6 +319,30 @@ class ErasuresTest {
         assertThat(values("literal")).containsExactly("plain");
     }
 
+    @Test
+    void theStringFormatSparesAKeyOfAnotherTypeWithTheSameText() throws Exception {
+        gateway.cluster().addTopic("mixed", 1);
+        int id = gateway.addSchema("mixed-key", "[\"string\",\"long\"]");
+        write("mixed", avroKey(id, 0, 4, '4', '2'), "string");
+        write("mixed", avroKey(id, 2, 84), "long");
+
+        erase("{'keys':['42'],'key_format':'string','topic_names':['mixed']}");
+
+        assertThat(values("mixed")).containsExactly("long");
+    }
+
+    @Test
+    void theStringFormatNamesANumberIfTheSchemaHasNoStrings() throws Exception {
+        gateway.cluster().addTopic("only-longs", 1);
+        int id = gateway.addSchema("only-longs-key", "\"long\"");
+        write("only-longs", avroKey(id, 84), "named");
+        write("only-longs", avroKey(id, 86), "other");
+
+        erase("{'keys':['42'],'key_format':'string','topic_names':['only-longs']}");
+
+        assertThat(values("only-longs")).containsExactly("other");
+    }
+
     private static String avroKey(int schemaId, int... payload) {
         ByteBuffer key = ByteBuffer.allocate(5 + payload.length).put((byte) 0).putInt(schemaId);
         IntStream.of(payload).forEach(each -> key.put((byte) each));

@@ -55,6 +55,9 @@ final class KeyForms {
     /** A record with such a form may have been written with the key, or with another one. */
     private final Map<ByteBuffer, List<Integer>> rounded = new HashMap<>();
 
+    /** The keys that both the request's format and the schema take as strings. */
+    private final BitSet strings = new BitSet();
+
     private final Set<ByteBuffer> learned = new HashSet<>();
     private final BitSet ambiguous = new BitSet();
     private @Nullable String conflict;
@@ -94,6 +97,9 @@ final class KeyForms {
                 continue;
             }
             defined = identity;
+            if (notation == Notation.STRING && isString(form, null)) {
+                strings.set(position);
+            }
             add(stored, form, position);
             addObject(decoder.json(form, null), position);
             add(isComplete ? identities : rounded, identity, position);
@@ -150,7 +156,11 @@ final class KeyForms {
             if (found == null && !objects.isEmpty()) {
                 found = objects.get(parse(text));
                 // The spaces in a string matter, even if it looks like JSON.
-                found = found != null && text.equals(decoder.json(key, record)) ? found : null;
+                found = found != null && !isString(key, record) ? found : null;
+            }
+            // A schema with several types can have both the string 42 and the number 42.
+            if (found != null && found.stream().allMatch(strings::get) && !isString(key, record)) {
+                found = null;
             }
         }
         if (found == null && !identities.isEmpty()) {
@@ -170,6 +180,10 @@ final class KeyForms {
             learned.add(copy);
         }
         return found;
+    }
+
+    private boolean isString(ByteBuffer key, @Nullable BatchReader record) {
+        return !Objects.equals(decoder.text(key, record), decoder.json(key, record));
     }
 
     private List<Integer> conflict(List<Integer> positions, @Nullable BatchReader record) {
