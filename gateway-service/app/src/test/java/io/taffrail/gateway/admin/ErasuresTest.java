@@ -320,15 +320,24 @@ class ErasuresTest {
     }
 
     @Test
-    void theStringFormatSparesAKeyOfAnotherTypeWithTheSameText() throws Exception {
+    void theStringFormatIsAmbiguousBesideAKeyOfAnotherType() throws Exception {
         gateway.cluster().addTopic("mixed", 1);
-        int id = gateway.addSchema("mixed-key", "[\"string\",\"long\"]");
+        int id = gateway.addSchema("mixed-key", "[\"string\",\"long\",\"double\"]");
         write("mixed", avroKey(id, 0, 4, '4', '2'), "string");
         write("mixed", avroKey(id, 2, 84), "long");
+        write("mixed", avroKey(id, 4, 0, 0, 0, 0, 0, 0, 0x12, 0x40), "4.5");
+        write("mixed", avroKey(id, 0, 2, '7'), "only a string");
+        String request = "{'keys':['%s'],'key_format':'string','topic_names':['mixed']}";
 
-        erase("{'keys':['42'],'key_format':'string','topic_names':['mixed']}");
+        assertThat(post("", request.formatted("42")).body())
+                .contains("at offset 1 that differs from it only in its type");
+        assertThat(post("", request.formatted("4.5")).body())
+                .contains("at offset 2 that differs from it only in its type");
+        erase(request.formatted("7"));
+        assertThat(values("mixed")).containsExactly("string", "long", "4.5");
 
-        assertThat(values("mixed")).containsExactly("long");
+        erase("{'keys':['42'],'topic_names':['mixed']}");
+        assertThat(values("mixed")).containsExactly("4.5");
     }
 
     @Test

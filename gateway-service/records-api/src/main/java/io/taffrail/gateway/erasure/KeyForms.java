@@ -38,6 +38,10 @@ import tools.jackson.databind.json.JsonMapper;
 final class KeyForms {
     private static final ObjectReader EXACT =
             JsonMapper.shared().reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    private static final String OTHER_VALUES =
+            "values that a key schema adds, drops, renames or rounds. Name each key as a read returns it";
+    private static final String OTHER_TYPE =
+            "its type. Omit the key format to erase the key in every type";
 
     private final ErasedKeys keys;
     private final String topic;
@@ -55,8 +59,8 @@ final class KeyForms {
     /** A record with such a form may have been written with the key, or with another one. */
     private final Map<ByteBuffer, List<Integer>> rounded = new HashMap<>();
 
-    /** The keys that both the request's format and the schema take as strings. */
-    private final BitSet strings = new BitSet();
+    /** Whether a key is a string, by its newest encoding or else by its first record. */
+    private final Map<Integer, Boolean> strings = new HashMap<>();
 
     private final Set<ByteBuffer> learned = new HashSet<>();
     private final BitSet ambiguous = new BitSet();
@@ -89,6 +93,7 @@ final class KeyForms {
         Notation notation = keys.format == DataFormat.STRING ? Notation.STRING : Notation.UNSTATED;
         for (byte[] encoded : versions.forms(given, notation)) {
             ByteBuffer form = ByteBuffer.wrap(encoded);
+            strings.putIfAbsent(position, isString(form, null));
             ByteBuffer identity = versions.identity(form, null);
             boolean isComplete = versions.isIdentityComplete(form, null);
             if (versions.rounds(given, encoded)
@@ -97,9 +102,6 @@ final class KeyForms {
                 continue;
             }
             defined = identity;
-            if (notation == Notation.STRING && isString(form, null)) {
-                strings.set(position);
-            }
             add(stored, form, position);
             addObject(decoder.json(form, null), position);
             add(isComplete ? identities : rounded, identity, position);
@@ -158,20 +160,19 @@ final class KeyForms {
                 // The spaces in a string matter, even if it looks like JSON.
                 found = found != null && !isString(key, record) ? found : null;
             }
-            // A schema with several types can have both the string 42 and the number 42.
-            if (found != null && found.stream().allMatch(strings::get) && !isString(key, record)) {
-                found = null;
+            if (found != null && hasOtherType(found.getFirst(), key, record)) {
+                return conflict(OTHER_TYPE, found, record);
             }
         }
         if (found == null && !identities.isEmpty()) {
             found = identities.get(versions.identity(key, record));
             if (found != null && !versions.isIdentityComplete(key, record)) {
-                return conflict(found, record);
+                return conflict(OTHER_VALUES, found, record);
             }
         }
         if (found == null) {
             return rounded.get(key) instanceof List<Integer> positions
-                    ? conflict(positions, record)
+                    ? conflict(OTHER_VALUES, positions, record)
                     : List.of();
         }
         if (stored.size() <= ErasureRequest.ENTRIES_MAX) {
@@ -182,17 +183,26 @@ final class KeyForms {
         return found;
     }
 
+    /** A schema can have both the string 42 and the number 42. The default format names both. */
+    private boolean hasOtherType(int position, ByteBuffer key, @Nullable BatchReader record) {
+        boolean isString = isString(key, record);
+        return keys.format == DataFormat.STRING
+                && strings.computeIfAbsent(position, _ -> isString) != isString;
+    }
+
     private boolean isString(ByteBuffer key, @Nullable BatchReader record) {
         return !Objects.equals(decoder.text(key, record), decoder.json(key, record));
     }
 
-    private List<Integer> conflict(List<Integer> positions, @Nullable BatchReader record) {
+    private List<Integer> conflict(
+            String difference, List<Integer> positions, @Nullable BatchReader record) {
         conflict =
-                "key number %d is ambiguous: topic %s has a key%s that differs from it only in values that a key schema adds, drops, renames or rounds. Name each key as a read returns it, or give its bytes with the key format base64"
+                "key number %d is ambiguous: topic %s has a key%s that differs from it only in %s, or give its bytes with the key format base64"
                         .formatted(
                                 positions.getFirst() + 1,
                                 topic,
-                                record == null ? "" : " at offset " + record.offset());
+                                record == null ? "" : " at offset " + record.offset(),
+                                difference);
         return List.of();
     }
 
