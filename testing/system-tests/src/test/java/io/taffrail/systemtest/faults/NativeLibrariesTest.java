@@ -47,8 +47,8 @@ class NativeLibrariesTest {
     }
 
     private static void assertThatAllWork(MountedNode node) {
-        node.succeed(PRODUCE + "snappy");
         node.succeed(PRODUCE + "zstd");
+        node.succeed(PRODUCE + "snappy");
 
         assertThat(node.values("packed")).matches("\\[\"a0+\",\"a0+\"]");
         String query = "select count(*) * 617 from packed";
@@ -64,11 +64,15 @@ class NativeLibrariesTest {
 
     private static void assertThatNoBatchIsBlamed(MountedNode node) throws IOException {
         assertThat(node.run(PRODUCE + "zstd").output()).contains("Unsupported compression type");
+        // The libraries of these two have an implementation in Java.
         node.succeed(PRODUCE + "lz4");
+        node.succeed(PRODUCE + "snappy");
+        assertThat(node.succeed("curl -s \"$HTTP/topics/packed/records?from=-3\" | jq -r '.records[].value'"))
+                .isEqualToIgnoringNewLines(("a" + "0".repeat(2000)).repeat(3));
         node.succeed("taffrail topic create stored -c compression.type=zstd -b $BROKERS");
 
         assertThat(node.post("stored", 1)).contains("the zstd library cannot be loaded");
-        assertThat(node.values("packed")).contains("the snappy library cannot be loaded");
+        assertThat(node.values("packed")).contains("the zstd library cannot be loaded");
         for (int attempt = 0; attempt < 12; attempt++) {
             assertThat(node.succeed(RECEIVE)).contains("library cannot be loaded");
         }
