@@ -67,7 +67,9 @@ class NativeLibrariesTest {
         // The libraries of these two have an implementation in Java.
         node.succeed(PRODUCE + "lz4");
         node.succeed(PRODUCE + "snappy");
-        assertThat(node.succeed("curl -s \"$HTTP/topics/packed/records?from=-3\" | jq -r '.records[].value'"))
+        assertThat(
+                        node.succeed(
+                                "curl -s \"$HTTP/topics/packed/records?from=-3\" | jq -r '.records[].value'"))
                 .isEqualToIgnoringNewLines(("a" + "0".repeat(2000)).repeat(3));
         node.succeed("taffrail topic create stored -c compression.type=zstd -b $BROKERS");
 
